@@ -62,6 +62,8 @@ public record DryRun(
             return Optional.of(refused.toException());
         } else if (decision instanceof Decision.Invalid invalid) {
             return Optional.of(invalid.toException());
+        } else if (decision instanceof Decision.Denied denied) {
+            return Optional.of(denied.toException());
         }
         return Optional.empty();
     }

@@ -4,6 +4,7 @@ import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Tokens;
 import dev.confab.model.Outcome;
 import dev.confab.model.Token;
@@ -42,6 +43,9 @@ public record ImportResult(Outcome outcome, Optional<Difference> difference, Tok
         SortedSet<String> removed = new TreeSet<>();
         for (int i = 0; i < changes.size(); i++) {
             Change change = changes.get(i);
+            if (SystemNamespaces.isReserved(change.namespace())) {
+                continue; // the end of a temporary value or of a rollout
+            }
             boolean isNew = recent.replaced(i).isEmpty();
             change.value()
                     .ifPresentOrElse(

@@ -22,6 +22,7 @@ final class Layers {
             "dev.confab.metrics",
             "dev.confab.model",
             "dev.confab.replica",
+            "dev.confab.rollout",
             "dev.confab.runtime",
             "dev.confab.schema",
             "dev.confab.settings",
@@ -44,7 +45,7 @@ final class Layers {
             Set.of("write"),
             Set.of("leader"),
             Set.of("voters"),
-            Set.of("health"),
+            Set.of("health", "rollout", "usage"),
             Set.of("node"),
             Set.of("statuspage"));
 
@@ -87,6 +88,7 @@ final class Layers {
             "dev.confab.internal.schema",
             "dev.confab.internal.state",
             "dev.confab.internal.state.codec",
+            "dev.confab.internal.state.rollout",
             "dev.confab.internal.validation");
 
     /** Get their clock through a constructor. */

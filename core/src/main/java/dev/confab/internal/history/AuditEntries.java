@@ -2,15 +2,18 @@ package dev.confab.internal.history;
 
 import dev.confab.history.AuditChange;
 import dev.confab.history.AuditEntry;
+import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.rollout.RolloutText;
 import dev.confab.model.VersionedValue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -50,11 +53,35 @@ final class AuditEntries {
         if (SystemNamespaces.isPending(namespace)) {
             return pending(namespace, key, before.isPresent(), after.isPresent());
         }
+        if (namespace.equals(SystemNamespaces.ROLLOUTS) || namespace.equals(SystemNamespaces.ENDED_ROLLOUTS)) {
+            return new AuditChange(
+                    "rollout", "", key, before.map(text -> rollout(key, text)), after.map(text -> rollout(key, text)));
+        }
+        if (SystemNamespaces.isCandidates(namespace)) {
+            return new AuditChange(
+                    "candidate",
+                    SystemNamespaces.subject(namespace),
+                    key,
+                    before.map(AuditEntries::candidate),
+                    after.map(AuditEntries::candidate));
+        }
         String path = namespace.substring(SystemNamespaces.PREFIX.length());
         int slash = path.indexOf('/');
         return slash < 0
                 ? new AuditChange(singular(path), key, "", before, after)
                 : new AuditChange(singular(path.substring(0, slash)), path.substring(slash + 1), key, before, after);
+    }
+
+    private static String rollout(String id, String text) {
+        try {
+            return RolloutText.rollout(id, 0, text).summary();
+        } catch (MalformedException e) {
+            return "of a later release";
+        }
+    }
+
+    private static String candidate(String text) {
+        return Objects.requireNonNullElse(RolloutText.candidate(text), "(remove)");
     }
 
     /** Without what is kept to come: there are values in it, of any keys. */

@@ -7,6 +7,7 @@ import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.Request;
+import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.Condition;
 import dev.confab.model.Outcome;
 import dev.confab.model.RequestId;
@@ -66,6 +67,10 @@ final class RejectedRequests {
             update.operations().forEach(operation -> add(changes, operation.namespace(), operation.key()));
         } else if (command instanceof Command.Schedule schedule) {
             schedule.operations().forEach(operation -> add(changes, operation.namespace(), operation.key()));
+        } else if (command instanceof Command.StartRollout start) {
+            start.operations()
+                    .forEach(operation ->
+                            add(changes, SystemNamespaces.candidates(operation.namespace()), operation.key()));
         } else if (command instanceof Command.Assign assign) {
             for (Assignment assignment : assign.assignments()) {
                 if (assignment.values().isEmpty()) {
@@ -98,6 +103,8 @@ final class RejectedRequests {
             return String.valueOf(refused.toException().getMessage());
         } else if (decision instanceof Decision.Invalid invalid) {
             return String.valueOf(invalid.toException().getMessage());
+        } else if (decision instanceof Decision.Denied denied) {
+            return denied.message();
         }
         return decision instanceof Decision.Decided decided && decided.outcome() instanceof Outcome.Conflict conflict
                 ? why(conflict)

@@ -1,6 +1,7 @@
 package dev.confab.internal.state;
 
 import dev.confab.model.Outcome;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +28,20 @@ public record Applied(
         return decision instanceof Decision.Invalid invalid ? of(invalid.shortened()) : this;
     }
 
-    /** Names the request where it was not carried out; one that would have changed nothing was. */
+    /** Whether nothing forbade it; that includes a request that changes nothing. */
+    boolean isCarriedOut() {
+        return decision instanceof Decision.Decided decided && !(decided.outcome() instanceof Outcome.Conflict);
+    }
+
+    List<Change> changes() {
+        return commit == null ? List.of() : commit.changes();
+    }
+
+    /** Names the request if it was not carried out. */
     Applied withRefused(Request request) {
-        boolean isCarriedOut = decision instanceof Decision.Decided decided
-                && (decided.outcome() instanceof Outcome.Committed || decided.outcome() instanceof Outcome.Unchanged);
+
         boolean isLastWord = !(decision instanceof Decision.Unchecked); // its node looks again and sends it again
-        return isCarriedOut || !isLastWord ? this : new Applied(decision, commit, request);
+        return isCarriedOut() || !isLastWord ? this : new Applied(decision, commit, request);
     }
 
     static Applied of(Outcome outcome) {

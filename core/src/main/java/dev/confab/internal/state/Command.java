@@ -1,6 +1,9 @@
 package dev.confab.internal.state;
 
 import dev.confab.gossip.wire.Epoch;
+import dev.confab.internal.state.rollout.Admission;
+import dev.confab.internal.state.rollout.RolloutAction;
+import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
@@ -176,16 +179,22 @@ public sealed interface Command {
      * A command that its node has looked at before, for what voters do not check by themselves. If anything has changed since that
      * it looked at, nothing is done, and it is to look again. Immutable.
      *
-     * @param command an update or an assignment
+     * @param command an update, an assignment, or the start of a rollout
      * @param looks what the node has seen, and must still be so; a schema, or the values that a new rule is for
      * @param isForced a change of rules is to be made though present values break them
      */
     record Checked(Command command, List<Condition> looks, boolean isForced) implements Command {
         public Checked {
-            if (!(command instanceof Update || command instanceof Assign)) {
-                throw new IllegalArgumentException("an update or an assignment can be checked, was " + command);
+            if (!(command instanceof Update || command instanceof Assign || command instanceof StartRollout)) {
+                throw new IllegalArgumentException(
+                        "an update, an assignment or a rollout can be checked, was " + command);
             }
             looks = List.copyOf(looks);
+        }
+
+        @Override
+        public int rules() {
+            return command.rules();
         }
 
         /** Returns whether that command changes rules though present values break them. */
@@ -224,6 +233,55 @@ public sealed interface Command {
                 }
             });
             namespaces = Collections.unmodifiableSortedMap(new TreeMap<>(namespaces));
+        }
+    }
+
+    /**
+     * Stores the operations as the candidates of a new rollout, if they could be committed now. Immutable.
+     *
+     * @param isPaused whether it stays at its first step until somebody decides
+     */
+    record StartRollout(RolloutPlan plan, List<Operation> operations, boolean isPaused) implements Command {
+
+        public StartRollout {
+            operations = List.copyOf(operations);
+            operations.forEach(operation -> SystemNamespaces.requireFree(operation.namespace()));
+        }
+
+        @Override
+        public int rules() {
+            return Rules.ROLLOUTS;
+        }
+    }
+
+    /**
+     * Pauses, resumes, advances, promotes or aborts a rollout. Immutable.
+     *
+     * @param seenRevision of the record on which the leader decided; nothing is done if it has changed since. 0 if a person asks
+     * @param note the leader's evidence. It is not the request's reason, because no limit on reasons may refuse an abort
+     */
+    record ControlRollout(String id, RolloutAction action, long seenRevision, String note) implements Command {
+
+        public static ControlRollout byHand(String id, RolloutAction action) {
+            return new ControlRollout(id, action, 0, "");
+        }
+
+        public boolean isByLeader() {
+            return seenRevision > 0;
+        }
+
+        @Override
+        public int rules() {
+            return Rules.ROLLOUTS;
+        }
+    }
+
+    /** Takes the requested step of a rollout with the nodes that the leader chose, unless the record has changed since. Immutable. */
+    record AdmitNodes(String id, long seenRevision, Admission admission) implements Command {
+
+        @Override
+        public int rules() {
+            return Rules.ROLLOUTS;
         }
     }
 

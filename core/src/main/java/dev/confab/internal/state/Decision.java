@@ -4,6 +4,7 @@ import dev.confab.model.InvalidValueException;
 import dev.confab.model.Limit;
 import dev.confab.model.LimitExceededException;
 import dev.confab.model.Outcome;
+import dev.confab.rollout.RolloutException;
 import dev.confab.schema.Violation;
 import java.util.List;
 
@@ -73,6 +74,14 @@ public sealed interface Decision {
      * before, so it was not applied now. Immutable.
      */
     record Forgotten(long revision) implements Decision {}
+
+    /** A command for a rollout does not fit the rollouts as they are; nothing was written. Immutable. */
+    record Denied(long revision, String message) implements Decision {
+
+        public RolloutException toException() {
+            return new RolloutException(message);
+        }
+    }
 
     /** The cluster has no identity yet, which is its first commit; nothing was written. Immutable. */
     record Unfounded(long revision) implements Decision {}

@@ -2,6 +2,9 @@ package dev.confab.internal.state;
 
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.internal.state.codec.Canonical;
+import dev.confab.internal.state.rollout.RolloutCommands;
+import dev.confab.internal.state.rollout.RolloutConflicts;
+import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One request, decided against one state. Pure; used once. */
@@ -23,9 +27,10 @@ final class Evaluation {
     private final State before;
     private final Request request;
     private final Instant time;
-    private final Limits limits;
+    private final LimitChecks limits;
     private Cause cause;
     private State after;
+    private Collection<Operation> carriedOut = List.of();
     private @Nullable Commit attempt;
     private @Nullable State attempted;
 
@@ -33,7 +38,7 @@ final class Evaluation {
         this.before = before;
         this.request = request;
         this.time = time;
-        this.limits = before.settings().limits();
+        this.limits = new LimitChecks(before);
         this.cause = request.cause();
         this.after = before;
     }
@@ -56,11 +61,16 @@ final class Evaluation {
     }
 
     Applied applied() {
-        Decision refused = tooLong();
+        Decision refused = limits.causeTooLong(cause);
         if (refused != null) {
             return Applied.of(refused);
         }
         Command command = Command.Checked.unwrapped(request.command());
+        Applied applied = decided(command);
+        return applied.isCarriedOut() && Rollouts.isAnyOpen(after) ? withAborts(applied, command) : applied;
+    }
+
+    private Applied decided(Command command) {
         if (command instanceof Command.Found found) {
             return found(found);
         } else if (command instanceof Command.Update update) {
@@ -77,15 +87,65 @@ final class Evaluation {
             ClusterSettings settings = before.settings();
             return changed(settings.withVersion(Math.max(settings.version(), upgrade.version())));
         } else if (command instanceof Command.ChangeLimits change) {
-            return changed(before.settings().with(limits.with(change.changed())));
+            return changed(before.settings().with(before.settings().limits().with(change.changed())));
+        } else if (command instanceof Command.StartRollout start) {
+            return startRollout(start);
+        } else if (command instanceof Command.ControlRollout control) {
+            return applyToRollout(new RolloutCommands(before, cause).control(control));
+        } else if (command instanceof Command.AdmitNodes admit) {
+            return applyToRollout(new RolloutCommands(before, cause).admit(admit));
         }
         throw new IllegalStateException("no rule for " + command);
     }
 
-    private @Nullable Decision tooLong() {
-        Cause cause = request.cause();
-        Decision refused = check(Limit.AUTHOR_BYTES, NameRules.utf8Bytes(cause.author()), "the author");
-        return refused != null ? refused : check(Limit.REASON_BYTES, NameRules.utf8Bytes(cause.reason()), "the reason");
+    /** The candidates must pass all that a write of them would have to pass now. */
+    private Applied startRollout(Command.StartRollout start) {
+        Decision refused = limits.operationsTooLarge(start.operations());
+        if (refused != null) {
+            return Applied.of(refused);
+        }
+        Collection<Operation> operations = lastOf(start.operations());
+        RolloutCommands.Result result = new RolloutCommands(before, cause).start(start, operations, time);
+        if (!(result instanceof RolloutCommands.Result.Accepted accepted)) {
+            return applyToRollout(result);
+        }
+        Applied trial = bounded(changesOf(operations), List.of());
+        if (!trial.isCarriedOut()) {
+            return trial;
+        }
+        Applied started = committed(before.head().epoch(), accepted.entries(), null);
+        return unless(limits.storeTooLarge(after, List.of()), started);
+    }
+
+    /** Only the values of a promotion can be refused: no limit may keep a rollout from ending. */
+    private Applied applyToRollout(RolloutCommands.Result result) {
+        if (result instanceof RolloutCommands.Result.Accepted accepted) {
+            cause = accepted.cause();
+            Applied values = bounded(accepted.values(), List.of());
+            return values.isCarriedOut() ? extended(values, accepted.entries()) : values;
+        }
+        return result instanceof RolloutCommands.Result.Denied denied
+                ? Applied.of(new Decision.Denied(before.revision(), denied.message()))
+                : Applied.of(new Outcome.Unchanged(before.revision()));
+    }
+
+    /** Aborts the rollouts that conflict with a write in the same commit, which it makes if the write itself changes nothing. */
+    private Applied withAborts(Applied write, Command command) {
+        RolloutConflicts conflicts = new RolloutConflicts(after, cause.author());
+        if (command instanceof Command.Assign assign) {
+            conflicts.onAssigned(assign.assignments());
+        }
+        carriedOut.forEach(operation -> conflicts.onNamed(operation.namespace(), operation.key()));
+        conflicts.onChanged(write.changes());
+        List<Change> aborts = conflicts.aborts();
+        return aborts.isEmpty() ? write : extended(write, aborts);
+    }
+
+    private Applied extended(Applied applied, List<Change> more) {
+        return committed(
+                before.head().epoch(),
+                Stream.concat(applied.changes().stream(), more.stream()).toList(),
+                null);
     }
 
     private Applied found(Command.Found found) {
@@ -105,12 +165,13 @@ final class Evaluation {
     private Applied update(Command.Update update) {
         Decision refused = conditionsFail(update.conditions());
         if (refused == null) {
-            refused = transactionTooLarge(update.operations());
+            refused = limits.transactionTooLarge(update.operations());
         }
         if (refused != null) {
             return Applied.of(refused);
         }
         Collection<Operation> operations = lastOf(update.operations());
+        carriedOut = operations;
         List<Change> changes = changesOf(operations);
         List<Change> entries = Expiries.begun(before, operations, cause, time);
         boolean isUnchanged =
@@ -121,7 +182,7 @@ final class Evaluation {
     }
 
     private @Nullable Decision conditionsFail(List<Condition> conditions) {
-        Decision tooMuchAsked = conditionsTooLarge(conditions);
+        Decision tooMuchAsked = limits.conditionsTooLarge(conditions);
         if (tooMuchAsked != null) {
             return tooMuchAsked;
         }
@@ -132,17 +193,6 @@ final class Evaluation {
             }
         }
         return null;
-    }
-
-    /** A conflict is remembered with its condition, so a condition is as bounded as a change. */
-    private @Nullable Decision conditionsTooLarge(List<Condition> conditions) {
-        Decision refused = check(Limit.TRANSACTION_CHANGES, conditions.size(), "the list of conditions");
-        for (int i = 0; refused == null && i < conditions.size(); i++) {
-            Condition condition = conditions.get(i);
-            String key = condition instanceof Condition.Version version ? version.key() : "";
-            refused = nameTooLong(condition.namespace(), key);
-        }
-        return refused;
     }
 
     static boolean holds(Condition condition, long actual) {
@@ -158,22 +208,6 @@ final class Evaluation {
                 : namespace.revision();
     }
 
-    private @Nullable Decision transactionTooLarge(List<Operation> operations) {
-        long bytes = 0;
-        for (Operation operation : operations) {
-            bytes += NameRules.utf8Bytes(operation.key());
-            bytes += operation instanceof Operation.Put put ? bytesOf(put) : 0;
-        }
-        Decision refused = check(Limit.TRANSACTION_CHANGES, operations.size(), "the transaction");
-        return refused != null ? refused : check(Limit.TRANSACTION_BYTES, bytes, "the transaction");
-    }
-
-    /** With what is to be kept of the value beneath: the commit has both, and the one that brings it back is no larger. */
-    private long bytesOf(Operation.Put put) {
-        String beneath = put.expiresAfter() == null ? null : Expiries.beneath(before, put);
-        return NameRules.utf8Bytes(put.value()) + (beneath == null ? 0 : NameRules.utf8Bytes(beneath));
-    }
-
     /** The last operation on a key counts. */
     private static Collection<Operation> lastOf(List<Operation> operations) {
         Map<Target, Operation> last = new LinkedHashMap<>();
@@ -186,9 +220,9 @@ final class Evaluation {
         List<Change> changes = new ArrayList<>(operations.size());
         for (Operation operation : operations) {
             Namespace namespace = before.namespace(operation.namespace());
-            String value = operation instanceof Operation.Put put ? put.value() : null;
+            String value = operation.newValue();
             if (value != null || namespace.value(operation.key()) != null) {
-                changes.add(change(namespace, operation.namespace(), operation.key(), value));
+                changes.add(before.change(operation.namespace(), operation.key(), value));
             }
         }
         return changes;
@@ -197,7 +231,8 @@ final class Evaluation {
     private Applied assign(Command.Assign assign) {
         Decision refused = conditionsFail(assign.conditions());
         if (refused == null) {
-            refused = check(Limit.TRANSACTION_CHANGES, assign.assignments().size(), "the list of namespaces");
+            refused =
+                    limits.check(Limit.TRANSACTION_CHANGES, assign.assignments().size(), "the list of namespaces");
         }
         if (refused != null) {
             return Applied.of(refused);
@@ -219,13 +254,13 @@ final class Evaluation {
             boolean isTold =
                     SystemNamespaces.isNote(assignment.namespace()) || value != null && temporary.value(key) != null;
             if (isTold || !Objects.equals(value, namespace.value(key))) {
-                changes.add(change(namespace, assignment.namespace(), key, value));
+                changes.add(before.change(assignment.namespace(), key, value));
             }
         });
         if (assignment.mode() == ImportMode.REPLACE) {
             TreeSet<String> gone = new TreeSet<>(namespace.values().sortedKeys());
             gone.removeAll(assignment.values().keySet());
-            gone.forEach(key -> changes.add(change(namespace, assignment.namespace(), key, null)));
+            gone.forEach(key -> changes.add(before.change(assignment.namespace(), key, null)));
         }
     }
 
@@ -233,7 +268,7 @@ final class Evaluation {
     private Applied schedule(Command.Schedule schedule) {
         Decision refused = conditionsFail(schedule.conditions());
         if (refused == null) {
-            refused = scheduleTooLarge(schedule);
+            refused = limits.scheduleTooLarge(schedule, time);
         }
         if (refused != null) {
             return Applied.of(refused);
@@ -242,8 +277,8 @@ final class Evaluation {
             return Applied.of(new Outcome.Unchanged(before.revision()));
         }
         String text = PendingText.scheduled(schedule.due(), cause, schedule.operations());
-        Namespace scheduled = before.namespace(SystemNamespaces.SCHEDULED);
-        return bounded(List.of(), List.of(change(scheduled, SystemNamespaces.SCHEDULED, scheduledId(), text)));
+
+        return bounded(List.of(), List.of(before.change(SystemNamespaces.SCHEDULED, scheduledId(), text)));
     }
 
     /** Revisions are given once in an epoch; after a recovery one may be given again. */
@@ -251,20 +286,6 @@ final class Evaluation {
         String revision = Long.toString(before.revision() + 1);
         return "0".repeat(19 - revision.length()) + revision + "-"
                 + before.head().epoch().counter();
-    }
-
-    private @Nullable Decision scheduleTooLarge(Command.Schedule schedule) {
-        long ahead = schedule.due().toEpochMilli() - time.toEpochMilli();
-        Decision refused = check(Limit.SCHEDULE_AHEAD_MILLIS, ahead, "the schedule");
-        if (refused == null) {
-            refused = transactionTooLarge(schedule.operations());
-        }
-        for (Operation operation : schedule.operations()) {
-            String value = operation instanceof Operation.Put put ? put.value() : null;
-            Change change = new Change(operation.namespace(), operation.key(), 1, value);
-            refused = refused == null ? changeTooLarge(change) : refused;
-        }
-        return refused;
     }
 
     private Applied tick() {
@@ -288,9 +309,10 @@ final class Evaluation {
     /** What cannot be carried out any more is dropped, and says why: it would be tried again for ever. */
     private Applied carryOut(Pending.Scheduled scheduled, ScheduleIndex.Line line) {
         Change done = Expiries.done(before, line);
-        Applied applied =
-                asScheduled(scheduled, PendingText.operations(line.value().value()), done);
+        List<Operation> operations = PendingText.operations(line.value().value());
+        Applied applied = asScheduled(scheduled, operations, done);
         if (applied.commit() != null) {
+            carriedOut = operations;
             return applied;
         }
         cause = SystemCause.dropped(scheduled, applied.decision(), request.cause());
@@ -299,7 +321,7 @@ final class Evaluation {
 
     /** As any other change, whatever it was that held when it was scheduled: without a commit where it is refused. */
     private Applied asScheduled(Pending.Scheduled scheduled, List<Operation> asked, Change done) {
-        Decision refused = transactionTooLarge(asked);
+        Decision refused = limits.transactionTooLarge(asked);
         if (refused != null) {
             return Applied.of(refused);
         }
@@ -322,65 +344,33 @@ final class Evaluation {
     /** @param entries of the schedule: not what was asked for, but what is to be remembered of it */
     private Applied bounded(List<Change> asked, List<Change> entries) {
         for (Change change : asked) {
-            Decision refused = changeTooLarge(change);
+            Decision refused = limits.changeTooLarge(change);
             if (refused != null) {
                 return Applied.of(refused);
             }
         }
         List<Change> changes = Expiries.withEnded(before, asked, entries);
         Applied applied = committed(before.head().epoch(), changes, null);
-        Decision refused = storeTooLarge(after, changes);
+        Decision refused = limits.storeTooLarge(after, changes);
         if (refused == null && !entries.isEmpty()) {
-            refused = checkGrowth(Limit.PENDING, ScheduleIndex.size(before), ScheduleIndex.size(after), "the store");
+            refused = limits.checkGrowth(
+                    Limit.PENDING, ScheduleIndex.size(before), ScheduleIndex.size(after), "the store");
         }
         if (refused == null) {
             attempt = applied.commit();
             attempted = after;
             refused = new SchemaChecks(before, after, changes, request.command()).refusal();
         }
+        return unless(refused, applied);
+    }
+
+    /** Takes the commit back if there is a refusal. */
+    private Applied unless(@Nullable Decision refused, Applied applied) {
         if (refused == null) {
             return applied;
         }
         after = before;
         return Applied.of(refused);
-    }
-
-    private @Nullable Decision changeTooLarge(Change change) {
-        Decision refused = nameTooLong(change.namespace(), change.key());
-        String value = change.newValue();
-        if (refused == null && value != null) {
-            refused = check(Limit.VALUE_BYTES, NameRules.utf8Bytes(value), "the value of " + abbreviated(change.key()));
-        }
-        return refused;
-    }
-
-    private @Nullable Decision nameTooLong(String namespace, String key) {
-        Decision refused =
-                check(Limit.NAMESPACE_NAME_BYTES, nameBytes(namespace), "namespace " + abbreviated(namespace));
-        return refused != null ? refused : check(Limit.KEY_BYTES, NameRules.utf8Bytes(key), "key " + abbreviated(key));
-    }
-
-    /** One of the cluster's own is as long as that which it is about. */
-    private static long nameBytes(String namespace) {
-        return NameRules.utf8Bytes(SystemNamespaces.subject(namespace));
-    }
-
-    /** What was too large before may shrink step by step; only growth is refused. */
-    private @Nullable Decision storeTooLarge(State after, List<Change> changes) {
-        for (String name : new TreeSet<>(changes.stream().map(Change::namespace).toList())) {
-            String subject = "namespace " + abbreviated(name);
-            Namespace old = before.namespace(name);
-            Namespace grown = after.namespace(name);
-            Decision refused = checkGrowth(Limit.NAMESPACE_KEYS, old.size(), grown.size(), subject);
-            if (refused == null) {
-                refused = checkGrowth(Limit.NAMESPACE_BYTES, old.bytes(), grown.bytes(), subject);
-            }
-            if (refused != null) {
-                return refused;
-            }
-        }
-        Decision refused = checkGrowth(Limit.NAMESPACES, before.namespaceCount(), after.namespaceCount(), "the store");
-        return refused != null ? refused : checkGrowth(Limit.STORE_BYTES, before.bytes(), after.bytes(), "the store");
     }
 
     private Applied committed(Epoch epoch, List<Change> changes, @Nullable ClusterSettings settings) {
@@ -389,27 +379,9 @@ final class Evaluation {
         return new Applied(new Decision.Decided(new Outcome.Committed(commit.revision(), true)), commit);
     }
 
-    private Change change(Namespace namespace, String name, String key, @Nullable String value) {
-        return new Change(name, key, namespace.nextVersion(key), value);
-    }
-
     private boolean differs(Change change) {
         String present = before.namespace(change.namespace()).value(change.key());
         return present == null || !present.equals(change.newValue());
-    }
-
-    private @Nullable Decision checkGrowth(Limit limit, long old, long actual, String subject) {
-        return actual > old ? check(limit, actual, subject) : null;
-    }
-
-    private @Nullable Decision check(Limit limit, long actual, String subject) {
-        long max = limits.max(limit);
-        return actual <= max ? null : new Decision.Refused(before.revision(), limit, max, actual, subject);
-    }
-
-    /** By code points: half a character would come back changed from the wire. */
-    private static String abbreviated(String name) {
-        return name.length() <= 64 ? name : name.substring(0, name.offsetByCodePoints(0, 32)) + "…";
     }
 
     private record Target(String namespace, String key) {}

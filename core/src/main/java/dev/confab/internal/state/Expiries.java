@@ -26,7 +26,7 @@ final class Expiries {
             if (expiresAfter != null) {
                 long version = before.namespace(operation.namespace()).nextVersion(operation.key());
                 String text = PendingText.expiry(time.plus(expiresAfter), cause, version, beneath(before, operation));
-                entries.add(change(before, SystemNamespaces.expiry(operation.namespace()), operation.key(), text));
+                entries.add(before.change(SystemNamespaces.expiry(operation.namespace()), operation.key(), text));
             }
         }
         return entries;
@@ -73,7 +73,7 @@ final class Expiries {
             Namespace those = waiting.computeIfAbsent(
                     changed.namespace(), name -> before.namespace(SystemNamespaces.expiry(name)));
             if (those.value(changed.key()) != null) {
-                ended.add(change(before, SystemNamespaces.expiry(changed.namespace()), changed.key(), null));
+                ended.add(before.change(SystemNamespaces.expiry(changed.namespace()), changed.key(), null));
             }
         }
         return ended;
@@ -85,11 +85,8 @@ final class Expiries {
         for (ScheduleIndex.Line line : lines) {
             if (line.read() instanceof Pending.Expiry expiry
                     && before.namespace(expiry.namespace()).versionOf(expiry.key()) == expiry.version()) {
-                changes.add(change(
-                        before,
-                        expiry.namespace(),
-                        expiry.key(),
-                        expiry.beneath().orElse(null)));
+                changes.add(before.change(
+                        expiry.namespace(), expiry.key(), expiry.beneath().orElse(null)));
             }
             changes.add(done(before, line));
         }
@@ -98,10 +95,6 @@ final class Expiries {
 
     /** Removes what is not pending any more. */
     static Change done(State before, ScheduleIndex.Line line) {
-        return change(before, line.namespace(), line.key(), null);
-    }
-
-    private static Change change(State before, String namespace, String key, @Nullable String value) {
-        return new Change(namespace, key, before.namespace(namespace).nextVersion(key), value);
+        return before.change(line.namespace(), line.key(), null);
     }
 }

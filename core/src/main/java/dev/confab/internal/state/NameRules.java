@@ -18,7 +18,7 @@ public final class NameRules {
     }
 
     /** A text is well-formed Unicode: what UTF-8 cannot carry would come back changed. */
-    static String requireText(String text, String what) {
+    public static String requireText(String text, String what) {
         Objects.requireNonNull(text, what);
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -41,7 +41,12 @@ public final class NameRules {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
-    private static String requireName(String name, String what) {
+    /** A name as messages show it. Cut by code points: half a character would come back changed from the wire. */
+    public static String abbreviated(String name) {
+        return name.length() <= 64 ? name : name.substring(0, name.offsetByCodePoints(0, 32)) + "…";
+    }
+
+    public static String requireName(String name, String what) {
         Objects.requireNonNull(name, what);
         if (name.isBlank()) {
             throw new IllegalArgumentException(

@@ -10,6 +10,11 @@ public sealed interface Operation {
 
     String key();
 
+    /** The value that the key gets; null for a removal. */
+    default @Nullable String newValue() {
+        return this instanceof Put put ? put.value() : null;
+    }
+
     /**
      * Sets the key to the value, whether it exists or not. Immutable.
      *

@@ -12,6 +12,7 @@ import dev.confab.internal.gossip.wire.SupportedRules;
  *   <tr><th>Version</th><th>First release</th><th>Adds</th></tr>
  *   <tr><td>1</td><td>0.1.0</td><td></td></tr>
  *   <tr><td>2</td><td>0.2.0</td><td>upgrading the rules, changing limits</td></tr>
+ *   <tr><td>3</td><td>0.2.0</td><td>rollouts</td></tr>
  * </table>
  */
 public final class Rules {
@@ -19,8 +20,11 @@ public final class Rules {
     /** Every release supports these. */
     public static final int FIRST = 1;
 
+    /** The first that have rollouts. */
+    static final int ROLLOUTS = 3;
+
     /** The newest that this release supports. */
-    public static final SupportedRules NEWEST = new SupportedRules(2, "0.2.0");
+    public static final SupportedRules NEWEST = new SupportedRules(ROLLOUTS, "0.2.0");
 
     private Rules() {}
 

@@ -28,7 +28,7 @@ final class SchemaChecks {
     private final State after;
     private final List<Condition> looks;
     private final boolean isForced;
-    private final boolean isTick;
+    private final boolean wasLookedAt; // when it was scheduled, or when its rollout started
     private final SortedMap<String, SortedSet<String>> changed = new TreeMap<>();
     private final Violations found = new Violations();
 
@@ -37,7 +37,7 @@ final class SchemaChecks {
         this.after = after;
         this.looks = command instanceof Command.Checked checked ? checked.looks() : List.of();
         this.isForced = command instanceof Command.Checked checked && checked.isForced();
-        this.isTick = command instanceof Command.Tick;
+        this.wasLookedAt = command instanceof Command.Tick || command instanceof Command.ControlRollout;
         Map<String, Boolean> known =
                 new HashMap<>(); // looked up only: a large import without rules costs a look for each change
         for (Change change : changes) {
@@ -57,8 +57,7 @@ final class SchemaChecks {
     /** Returns why the changes cannot be made; null where they can. */
     @Nullable
     Decision refusal() {
-        if (!areLooksTrue()
-                || !isTick && !areLookedAt()) { // what a tick carries out was looked at when it was scheduled
+        if (!areLooksTrue() || !wasLookedAt && !areLookedAt()) {
             return new Decision.Unchecked(before.revision());
         }
         changed.forEach(this::check);

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The whole configuration at one revision: what every node holds in memory, byte for byte the same at equal heads. Immutable;
@@ -66,6 +67,11 @@ public final class State {
     /** Returns the names of all namespaces that ever had a key, sorted. */
     public List<String> namespaceNames() {
         return namespaces.sortedKeys();
+    }
+
+    /** Returns the next change of that key; a null value removes it. */
+    public Change change(String namespace, String key, @Nullable String value) {
+        return new Change(namespace, key, namespace(namespace).nextVersion(key), value);
     }
 
     /** The UTF-8 bytes of all keys and values. */

@@ -29,6 +29,14 @@ public final class SystemNamespaces {
     /** Where the changes are that take effect later: id to {@link Pending.Scheduled}. */
     public static final String SCHEDULED = PREFIX + "scheduled";
 
+    /** The open rollouts, by id. */
+    public static final String ROLLOUTS = PREFIX + "rollouts";
+
+    /** The last rollouts that were promoted or aborted, by id. */
+    public static final String ENDED_ROLLOUTS = PREFIX + "ended-rollouts";
+
+    private static final String CANDIDATES = PREFIX + "candidates/";
+
     private SystemNamespaces() {}
 
     public static boolean isReserved(String namespace) {
@@ -56,6 +64,15 @@ public final class SystemNamespaces {
     /** Where the temporary values of that namespace are: the key to what is to come back. */
     public static String expiry(String namespace) {
         return EXPIRY + namespace;
+    }
+
+    /** Where the values are that an open rollout tries in that namespace, by key. */
+    public static String candidates(String namespace) {
+        return CANDIDATES + namespace;
+    }
+
+    public static boolean isCandidates(String namespace) {
+        return namespace.startsWith(CANDIDATES);
     }
 
     static boolean isExpiry(String namespace) {

@@ -57,8 +57,10 @@ public final class CheckedWrites {
         if (asked instanceof Command.Sync) {
             return writer.write(author, reason, command, deadline);
         }
-        boolean hasValues =
-                asked instanceof Command.Update || asked instanceof Command.Assign || asked instanceof Command.Schedule;
+        boolean hasValues = asked instanceof Command.Update
+                || asked instanceof Command.Assign
+                || asked instanceof Command.Schedule
+                || asked instanceof Command.StartRollout;
         CompletableFuture<Outcome> written =
                 hasValues ? check(author, reason, command, deadline) : writer.write(author, reason, command, deadline);
         return totals.counted(written, nanoTime);

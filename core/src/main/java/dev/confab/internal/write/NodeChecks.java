@@ -92,6 +92,8 @@ public final class NodeChecks {
             update.operations().forEach(operation -> touched.add(operation.namespace()));
         } else if (command instanceof Command.Schedule schedule) {
             schedule.operations().forEach(operation -> touched.add(operation.namespace()));
+        } else if (command instanceof Command.StartRollout start) {
+            start.operations().forEach(operation -> touched.add(operation.namespace()));
         } else if (command instanceof Command.Assign assign) {
             assign.assignments().forEach(assignment -> touched.add(assignment.namespace()));
         }

@@ -164,6 +164,8 @@ public final class Writer {
             fail(written, refused.toException());
         } else if (decision instanceof Decision.Invalid invalid) {
             fail(written, invalid.toException());
+        } else if (decision instanceof Decision.Denied denied) {
+            fail(written, denied.toException());
         } else if (decision instanceof Decision.Unchecked) {
             fail(written, new UncheckedException(decision.revision()));
         } else {

@@ -10,6 +10,9 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Limits;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.Rules;
+import dev.confab.internal.state.rollout.RolloutAction;
+import dev.confab.internal.state.rollout.RolloutPlan;
+import dev.confab.internal.state.rollout.RolloutText;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
@@ -35,6 +38,9 @@ final class CommandCodec {
     private static final int FOUND_WITH_RULES = 10;
     private static final int UPGRADE_RULES = 11;
     private static final int CHANGE_LIMITS = 12;
+    private static final int START_ROLLOUT = 13;
+    private static final int CONTROL_ROLLOUT = 14;
+    private static final int ADMIT_NODES = 15;
 
     private static final int REMOVE = 0;
     private static final int PUT = 1;
@@ -45,6 +51,7 @@ final class CommandCodec {
 
     private static final int TEXT_BYTES_MAX = (int) Limit.STORE_BYTES.byDefault();
     private static final int COUNT_MAX = 10_000_000;
+    private static final int ROLLOUT_TEXT_BYTES_MAX = 64 * 1024;
 
     private CommandCodec() {}
 
@@ -86,6 +93,18 @@ final class CommandCodec {
             writer.writeByte(CHANGE_LIMITS).writeCount(change.changed().size());
             change.changed()
                     .forEach((limit, max) -> LimitCodec.write(writer, limit).writeLong(max));
+        } else if (command instanceof Command.StartRollout start) {
+            writer.writeByte(START_ROLLOUT).writeString(RolloutText.of(start.plan()));
+            writeOperations(writer, start.operations());
+            writer.writeBoolean(start.isPaused());
+        } else if (command instanceof Command.ControlRollout control) {
+            writer.writeByte(CONTROL_ROLLOUT)
+                    .writeString(control.id())
+                    .writeString(control.action().name());
+            writer.writeVarLong(control.seenRevision()).writeString(control.note());
+        } else if (command instanceof Command.AdmitNodes admit) {
+            writer.writeByte(ADMIT_NODES).writeString(admit.id()).writeVarLong(admit.seenRevision());
+            writer.writeString(RolloutText.of(admit.admission()));
         } else {
             writer.writeByte(SYNC);
         }
@@ -118,6 +137,9 @@ final class CommandCodec {
             case COMPACT -> readCompact(reader);
             case UPGRADE_RULES -> new Command.UpgradeRules(reader.readCount(Integer.MAX_VALUE));
             case CHANGE_LIMITS -> readChangeLimits(reader);
+            case START_ROLLOUT -> readStartRollout(reader);
+            case CONTROL_ROLLOUT -> readControlRollout(reader);
+            case ADMIT_NODES -> readAdmitNodes(reader);
             default -> throw new UnknownMessageException("commands of kind " + kind);
         };
     }
@@ -139,6 +161,24 @@ final class CommandCodec {
         return new Command.ChangeLimits(changed);
     }
 
+    private static Command readStartRollout(WireReader reader) {
+        RolloutPlan plan = RolloutText.plan(reader.readString(ROLLOUT_TEXT_BYTES_MAX));
+        return new Command.StartRollout(plan, readOperations(reader), reader.readBoolean());
+    }
+
+    private static Command readControlRollout(WireReader reader) {
+        String id = reader.readString(TEXT_BYTES_MAX);
+        RolloutAction action = RolloutAction.valueOf(reader.readString(ROLLOUT_TEXT_BYTES_MAX));
+        return new Command.ControlRollout(id, action, reader.readVarLong(), reader.readString(ROLLOUT_TEXT_BYTES_MAX));
+    }
+
+    private static Command readAdmitNodes(WireReader reader) {
+        return new Command.AdmitNodes(
+                reader.readString(TEXT_BYTES_MAX),
+                reader.readVarLong(),
+                RolloutText.admission(reader.readString(ROLLOUT_TEXT_BYTES_MAX)));
+    }
+
     private static Command readRecover(WireReader reader) {
         Epoch epoch = new Epoch(reader.readVarLong(), reader.readLong());
         return new Command.Recover(StateCodec.decode(reader.readBytes(reader.remaining())), epoch);
@@ -152,7 +192,8 @@ final class CommandCodec {
         return switch (kind) {
             case UPDATE -> new Command.Checked(readUpdate(reader), looks, isForced);
             case ASSIGN -> new Command.Checked(readAssign(reader), looks, isForced);
-            default -> throw new MalformedException("a checked command must be of kind 2 or 3, was " + kind);
+            case START_ROLLOUT -> new Command.Checked(readStartRollout(reader), looks, isForced);
+            default -> throw new MalformedException("a checked command must be of kind 2, 3 or 13, was " + kind);
         };
     }
 

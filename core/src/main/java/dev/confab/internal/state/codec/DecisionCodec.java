@@ -22,6 +22,7 @@ public final class DecisionCodec {
     private static final int UNFOUNDED = 8;
     private static final int INVALID = 9;
     private static final int UNCHECKED = 10;
+    private static final int DENIED = 11;
     private static final int SUBJECT_BYTES_MAX = 4096;
 
     private DecisionCodec() {}
@@ -37,6 +38,8 @@ public final class DecisionCodec {
             writer.writeByte(INVALID).writeVarLong(invalid.revision()).writeVarLong(invalid.count());
             writer.writeCount(invalid.violations().size());
             invalid.violations().forEach(violation -> writeViolation(writer, violation));
+        } else if (decision instanceof Decision.Denied denied) {
+            writer.writeByte(DENIED).writeVarLong(denied.revision()).writeString(denied.message());
         } else if (decision instanceof Decision.Unchecked) {
             writer.writeByte(UNCHECKED).writeVarLong(decision.revision());
         } else if (decision instanceof Decision.Forgotten) {
@@ -67,12 +70,13 @@ public final class DecisionCodec {
                         reader.readLong(),
                         reader.readString(SUBJECT_BYTES_MAX));
             case INVALID -> readInvalid(reader, revision);
+            case DENIED -> new Decision.Denied(revision, reader.readString(SUBJECT_BYTES_MAX));
             case UNCHECKED -> new Decision.Unchecked(revision);
             case FORGOTTEN -> new Decision.Forgotten(revision);
             case PART_STORED -> new Decision.PartStored(revision);
             case PARTS_MISSING -> new Decision.PartsMissing(revision);
             case UNFOUNDED -> new Decision.Unfounded(revision);
-            default -> throw new MalformedException("a decision must be of kind 1 to 10, was " + kind);
+            default -> throw new MalformedException("a decision must be of kind 1 to 11, was " + kind);
         };
     }
 

@@ -127,6 +127,7 @@ public final class StateMachineCodec {
             Decision decision = DecisionCodec.read(reader);
             boolean isLastWord = decision instanceof Decision.Decided
                     || decision instanceof Decision.Refused
+                    || decision instanceof Decision.Denied
                     || decision instanceof Decision.Invalid
                     || decision instanceof Decision.Unchecked;
             if (!isLastWord || requests.recall(id) != null) {

@@ -3,6 +3,7 @@ package dev.confab.internal.gossip.membership;
 import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.wire.StableHash;
 
 /**
  * What the cluster knows of a node: a record that travels. Immutable.

@@ -3,6 +3,7 @@ package dev.confab.internal.gossip.membership;
 import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.MembershipMessage.Sketch;
+import dev.confab.internal.gossip.wire.StableHash;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,0 +1,127 @@
+package dev.confab.internal.state;
+
+import dev.confab.model.Condition;
+import dev.confab.model.Limit;
+import java.time.Instant;
+import java.util.List;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the parts of a request against the {@link Limits} of a state. Each method returns the refusal, or null. Pure. */
+final class LimitChecks {
+
+    private final State before;
+
+    LimitChecks(State before) {
+        this.before = before;
+    }
+
+    @Nullable
+    Decision causeTooLong(Cause cause) {
+        Decision refused = check(Limit.AUTHOR_BYTES, NameRules.utf8Bytes(cause.author()), "the author");
+        return refused != null ? refused : check(Limit.REASON_BYTES, NameRules.utf8Bytes(cause.reason()), "the reason");
+    }
+
+    /** A conflict is remembered with its condition, so a condition is as bounded as a change. */
+    @Nullable
+    Decision conditionsTooLarge(List<Condition> conditions) {
+        Decision refused = check(Limit.TRANSACTION_CHANGES, conditions.size(), "the list of conditions");
+        for (int i = 0; refused == null && i < conditions.size(); i++) {
+            Condition condition = conditions.get(i);
+            String key = condition instanceof Condition.Version version ? version.key() : "";
+            refused = nameTooLong(condition.namespace(), key);
+        }
+        return refused;
+    }
+
+    @Nullable
+    Decision transactionTooLarge(List<Operation> operations) {
+        long bytes = 0;
+        for (Operation operation : operations) {
+            bytes += NameRules.utf8Bytes(operation.key());
+            bytes += operation instanceof Operation.Put put ? bytesOf(put) : 0;
+        }
+        Decision refused = check(Limit.TRANSACTION_CHANGES, operations.size(), "the transaction");
+        return refused != null ? refused : check(Limit.TRANSACTION_BYTES, bytes, "the transaction");
+    }
+
+    /** With what is to be kept of the value beneath: the commit has both, and the one that brings it back is no larger. */
+    private long bytesOf(Operation.Put put) {
+        String beneath = put.expiresAfter() == null ? null : Expiries.beneath(before, put);
+        return NameRules.utf8Bytes(put.value()) + (beneath == null ? 0 : NameRules.utf8Bytes(beneath));
+    }
+
+    @Nullable
+    Decision scheduleTooLarge(Command.Schedule schedule, Instant time) {
+        long ahead = schedule.due().toEpochMilli() - time.toEpochMilli();
+        Decision refused = check(Limit.SCHEDULE_AHEAD_MILLIS, ahead, "the schedule");
+        return refused != null ? refused : operationsTooLarge(schedule.operations());
+    }
+
+    /** For operations that are stored, to be carried out later. */
+    @Nullable
+    Decision operationsTooLarge(List<Operation> operations) {
+        Decision refused = transactionTooLarge(operations);
+        for (Operation operation : operations) {
+            Change change = new Change(operation.namespace(), operation.key(), 1, operation.newValue());
+            refused = refused == null ? changeTooLarge(change) : refused;
+        }
+        return refused;
+    }
+
+    @Nullable
+    Decision changeTooLarge(Change change) {
+        Decision refused = nameTooLong(change.namespace(), change.key());
+        String value = change.newValue();
+        if (refused == null && value != null) {
+            refused = check(
+                    Limit.VALUE_BYTES,
+                    NameRules.utf8Bytes(value),
+                    "the value of " + NameRules.abbreviated(change.key()));
+        }
+        return refused;
+    }
+
+    private @Nullable Decision nameTooLong(String namespace, String key) {
+        Decision refused = check(
+                Limit.NAMESPACE_NAME_BYTES, nameBytes(namespace), "namespace " + NameRules.abbreviated(namespace));
+        return refused != null
+                ? refused
+                : check(Limit.KEY_BYTES, NameRules.utf8Bytes(key), "key " + NameRules.abbreviated(key));
+    }
+
+    /** One of the cluster's own is as long as that which it is about. */
+    private static long nameBytes(String namespace) {
+        return NameRules.utf8Bytes(SystemNamespaces.subject(namespace));
+    }
+
+    /** What was too large before may shrink step by step; only growth is refused. */
+    @Nullable
+    Decision storeTooLarge(State after, List<Change> changes) {
+        for (String name : new TreeSet<>(changes.stream().map(Change::namespace).toList())) {
+            String subject = "namespace " + NameRules.abbreviated(name);
+            Namespace old = before.namespace(name);
+            Namespace grown = after.namespace(name);
+            Decision refused = checkGrowth(Limit.NAMESPACE_KEYS, old.size(), grown.size(), subject);
+            if (refused == null) {
+                refused = checkGrowth(Limit.NAMESPACE_BYTES, old.bytes(), grown.bytes(), subject);
+            }
+            if (refused != null) {
+                return refused;
+            }
+        }
+        Decision refused = checkGrowth(Limit.NAMESPACES, before.namespaceCount(), after.namespaceCount(), "the store");
+        return refused != null ? refused : checkGrowth(Limit.STORE_BYTES, before.bytes(), after.bytes(), "the store");
+    }
+
+    @Nullable
+    Decision checkGrowth(Limit limit, long old, long actual, String subject) {
+        return actual > old ? check(limit, actual, subject) : null;
+    }
+
+    @Nullable
+    Decision check(Limit limit, long actual, String subject) {
+        long max = before.settings().limits().max(limit);
+        return actual <= max ? null : new Decision.Refused(before.revision(), limit, max, actual, subject);
+    }
+}

@@ -1,0 +1,118 @@
+package dev.confab.internal.state.rollout;
+
+import dev.confab.internal.schema.Schema;
+import dev.confab.internal.state.Assignment;
+import dev.confab.internal.state.Change;
+import dev.confab.internal.state.NameRules;
+import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.model.ImportMode;
+import dev.confab.rollout.RolloutPhase;
+import dev.confab.schema.Violations;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the rollouts that another write aborts in its own commit: it names a key that has a candidate, or leaves candidates that break
+ * the schema. No write is ever refused because of a rollout. Pure; used once.
+ */
+public final class RolloutConflicts {
+
+    private final State after;
+    private final String author;
+    private final SortedMap<String, String> reasonsByNamespace = new TreeMap<>();
+
+    /** Looks at the state to which a write of that author has led. */
+    public RolloutConflicts(State after, String author) {
+        this.after = after;
+        this.author = author;
+    }
+
+    /** The write names that key, whether it changes it or not. */
+    public void onNamed(String namespace, String key) {
+        if (candidates(namespace).value(key) != null) {
+            reasonsByNamespace.putIfAbsent(
+                    namespace, author + " wrote " + namespace + " " + NameRules.abbreviated(key));
+        }
+    }
+
+    /** A rollback names all that it covers. An import names only what it changes, or each restart of a file source would abort. */
+    public void onAssigned(List<Assignment> assignments) {
+        if (assignments.stream().noneMatch(each -> each.namespace().equals(SystemNamespaces.ROLLBACKS))) {
+            return;
+        }
+        for (Assignment assignment : assignments) {
+            String namespace = assignment.namespace();
+            if (candidates(namespace).keys().stream()
+                    .anyMatch(key -> assignment.mode() == ImportMode.REPLACE
+                            || assignment.values().containsKey(key))) {
+                reasonsByNamespace.putIfAbsent(namespace, author + " rolled " + namespace + " back");
+            }
+        }
+    }
+
+    /** The write makes those changes. */
+    public void onChanged(List<Change> changes) {
+        Map<String, Set<String>> changedRules = new HashMap<>(); // empty for a namespace in which only values changed
+        for (Change change : changes) {
+            onNamed(change.namespace(), change.key());
+            String ruled = SystemNamespaces.ruledBy(change.namespace());
+            Set<String> targets =
+                    changedRules.computeIfAbsent(ruled == null ? change.namespace() : ruled, name -> new HashSet<>());
+            if (ruled != null) {
+                targets.add(change.key());
+            }
+        }
+        changedRules.forEach(this::checkSchema);
+    }
+
+    private void checkSchema(String namespace, Set<String> changedRules) {
+        Schema schema = after.schemaOf(namespace);
+        if (schema.isEmpty()) {
+            return;
+        }
+        Map<String, @Nullable String> candidates = Rollouts.candidates(after, namespace);
+        Violations found = new Violations();
+        schema.check(
+                namespace,
+                candidates.keySet(),
+                key -> candidates.getOrDefault(key, after.namespace(namespace).value(key)),
+                found);
+        if (!found.isEmpty()) {
+            reasonsByNamespace.putIfAbsent(
+                    namespace,
+                    "after a write of " + author + " the candidates break rule "
+                            + found.listed().get(0).rule() + " of " + namespace);
+        } else if (candidates.keySet().stream().anyMatch(key -> hasUncheckedRule(schema, key, changedRules))) {
+            reasonsByNamespace.putIfAbsent(
+                    namespace, author + " changed a regular expression or JSON Schema for a candidate in " + namespace);
+        }
+    }
+
+    /** Such rules are checked by the node that writes a value, and that was before they changed. */
+    private static boolean hasUncheckedRule(Schema schema, String key, Set<String> changedRules) {
+        return schema.leftToNodeFor(key).stream()
+                .anyMatch(rule -> changedRules.contains(rule.target())
+                        || changedRules.stream().anyMatch(rule::isJudgedBy));
+    }
+
+    /** The changes that abort them; empty if there is no conflict. */
+    public List<Change> aborts() {
+        SortedMap<String, RolloutRecord> aborted = new TreeMap<>();
+        reasonsByNamespace.forEach((namespace, reason) -> Rollouts.openIn(after, namespace)
+                .ifPresent(open ->
+                        aborted.putIfAbsent(open.id(), open.with(open.progress().in(RolloutPhase.ABORTED, reason)))));
+        return aborted.isEmpty() ? List.of() : RolloutChanges.ended(after, aborted.values());
+    }
+
+    private Namespace candidates(String namespace) {
+        return after.namespace(SystemNamespaces.candidates(namespace));
+    }
+}

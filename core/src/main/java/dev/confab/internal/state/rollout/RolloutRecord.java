@@ -1,0 +1,58 @@
+package dev.confab.internal.state.rollout;
+
+import dev.confab.internal.state.Cause;
+import dev.confab.rollout.Step;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * One rollout, without its candidates. Immutable.
+ *
+ * @param revision the commit that changed this record last
+ * @param cause who started it, and why
+ * @param namespaces those in which it has candidates, sorted
+ */
+public record RolloutRecord(
+        String id,
+        long revision,
+        Instant started,
+        Cause cause,
+        RolloutPlan plan,
+        List<String> namespaces,
+        RolloutProgress progress) {
+
+    public RolloutRecord {
+        namespaces = List.copyOf(namespaces);
+    }
+
+    /** The id of the rollout that this commit starts. After a recovery a revision may be given again, so later epochs are part of it. */
+    public static String id(long epoch, long revision) {
+        return "r" + revision + (epoch > 1 ? "-" + epoch : "");
+    }
+
+    RolloutRecord with(RolloutProgress next) {
+        return new RolloutRecord(id, revision, started, cause, plan, namespaces, next);
+    }
+
+    public boolean isForRequests() {
+        return plan.audience().isRequests();
+    }
+
+    /** The place of that node in the order in which nodes get the candidates. */
+    public long position(String node) {
+        return AudienceHash.position(AudienceHash.of(id), AudienceHash.of(node));
+    }
+
+    /** For instance {@code running, step 2 of 3 (10%)}. Part of the reasons of commits, so it changes only with the cluster's rules. */
+    public String summary() {
+        int step = progress.step();
+        return progress.phase()
+                + (step == 0
+                        ? ", before the first step"
+                        : ", step " + step + " of " + plan.steps().size() + " (" + size(plan.step(step)) + ")");
+    }
+
+    private static String size(Step step) {
+        return step.isPercent() ? step.toString() : step + (step.equals(Step.nodes(1)) ? " node" : " nodes");
+    }
+}
