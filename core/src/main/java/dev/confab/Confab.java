@@ -369,7 +369,7 @@ public final class Confab implements AutoCloseable {
 
     /** The names of all namespaces that ever had a key, sorted. */
     public List<String> namespaces() {
-        return node.reads().readableState().state().namespaceNames().stream()
+        return node.reads().stableState().namespaceNames().stream()
                 .filter(name -> !SystemNamespaces.isReserved(name))
                 .toList();
     }
@@ -398,7 +398,7 @@ public final class Confab implements AutoCloseable {
 
     /** What differs between two namespaces as they are now. */
     public Comparison diff(String from, String to) {
-        State state = node.reads().readableState().state();
+        State state = node.reads().stableState();
         return Comparison.of(
                 from, state.namespace(from).toMap(), to, state.namespace(to).toMap());
     }

@@ -8,9 +8,9 @@ import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
 import dev.confab.history.PastView;
 import dev.confab.internal.node.Node;
+import dev.confab.internal.replica.CandidateOverlay;
 import dev.confab.internal.replica.DurableFile;
 import dev.confab.internal.replica.Layers;
-import dev.confab.internal.replica.ReadableState;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Namespace;
@@ -52,7 +52,7 @@ public final class ConfigMap extends ConfigView {
 
     private final Node node;
     private final Replica replica;
-    private final ReadableState readableState;
+    private final CandidateOverlay readableState;
     private final Labels labels;
     private final String name;
     private final WriteContext context;
@@ -128,7 +128,7 @@ public final class ConfigMap extends ConfigView {
 
     @Override
     public Optional<VersionedValue> versioned(String key) {
-        return namespace().get(key);
+        return stable().get(key);
     }
 
     @Override
@@ -225,7 +225,7 @@ public final class ConfigMap extends ConfigView {
 
     /** What an import of that file would change if it were committed now. Writes nothing. */
     public Difference previewImport(Path file, ImportMode mode, String... profiles) {
-        return Difference.between(toMap(), read(file, mode, FormatLimits.DEFAULTS, profiles), mode);
+        return Difference.between(stable().toMap(), read(file, mode, FormatLimits.DEFAULTS, profiles), mode);
     }
 
     private static Map<String, String> read(Path file, ImportMode mode, FormatLimits limits, String... profiles) {
@@ -239,9 +239,9 @@ public final class ConfigMap extends ConfigView {
         return context.dryRun(new NamespaceImport(node, name, mode, values).command());
     }
 
-    /** All keys and values as the text of a file, in that format; reading it again gives the same map. */
+    /** All keys and their stable values as the text of a file, in that format; reading it again gives the same map. */
     public String export(ConfigFormat format) {
-        return format.render(toMap());
+        return format.render(stable().toMap());
     }
 
     /**
@@ -381,11 +381,19 @@ public final class ConfigMap extends ConfigView {
     private Namespace look(State state) {
         if (bound != null) {
             requireYoungerThan(bound);
-            return replica.state().namespace(name);
+            return readableState.state().namespace(name);
         }
         Namespace namespace = state.namespace(name);
         view = new View(state, namespace);
         return namespace;
+    }
+
+    /** Without candidates: what writes compare with, and replace. */
+    private Namespace stable() {
+        if (bound != null) {
+            requireYoungerThan(bound);
+        }
+        return node.reads().stableState().namespace(name);
     }
 
     private void requireYoungerThan(Duration ageMax) {

@@ -44,7 +44,10 @@ public abstract sealed class ConfigView permits ConfigMap, LayeredMap {
     /** The present value of the key, or {@code fallback} where it has none. Does not allocate. */
     public abstract String get(String key, String fallback);
 
-    /** The present value of the key with its version and the revision that wrote it; both 0 where it is overridden here. */
+    /**
+     * The present value of the key with its version and the revision that wrote it; both 0 where it is overridden here. Never the
+     * candidate of a {@link Rollout}: this is what a compare-and-set compares with.
+     */
     public abstract Optional<VersionedValue> versioned(String key);
 
     /** A sorted copy of all keys and values, all of one revision. */

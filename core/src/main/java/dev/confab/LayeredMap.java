@@ -80,7 +80,7 @@ public final class LayeredMap extends ConfigView {
 
     @Override
     public Optional<VersionedValue> versioned(String key) {
-        LayeredValues present = view.present();
+        LayeredValues present = view.present().stable();
         return Optional.ofNullable(present.counting(key)).flatMap(present.values()::get);
     }
 

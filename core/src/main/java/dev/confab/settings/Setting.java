@@ -3,6 +3,7 @@ package dev.confab.settings;
 import dev.confab.internal.settings.SettingAccess;
 import dev.confab.internal.settings.SettingHub;
 import dev.confab.internal.settings.SettingUpdater;
+import dev.confab.internal.settings.SettingValue;
 import dev.confab.watch.Subscription;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -26,26 +27,26 @@ public final class Setting<T> implements Supplier<T>, AutoCloseable {
     static {
         SettingAccess.SETTING.register(new SettingAccess() {
             @Override
-            public <T> Setting<T> create(SettingUpdater<T> updater, Reading<T> first) {
+            public <T> Setting<T> create(SettingUpdater<T> updater, SettingValue<T> first) {
                 return new Setting<>(updater, first);
             }
 
             @Override
-            public <T> @Nullable Reading<T> present(Setting<T> setting) {
+            public <T> @Nullable SettingValue<T> present(Setting<T> setting) {
                 return setting.current;
             }
 
             @Override
-            public <T> void show(Setting<T> setting, @Nullable Reading<T> next) {
+            public <T> void show(Setting<T> setting, @Nullable SettingValue<T> next) {
                 setting.current = next;
             }
         });
     }
 
     private final @Nullable SettingUpdater<T> updater; // null where the value never changes
-    private volatile @Nullable Reading<T> current; // null while it rests
+    private volatile @Nullable SettingValue<T> current; // null while it rests
 
-    private Setting(@Nullable SettingUpdater<T> updater, Reading<T> first) {
+    private Setting(@Nullable SettingUpdater<T> updater, SettingValue<T> first) {
         this.updater = updater;
         this.current = first;
     }
@@ -53,32 +54,43 @@ public final class Setting<T> implements Supplier<T>, AutoCloseable {
     /** A setting that has this value for ever and belongs to no node: for tests of what takes a setting. */
     public static <T> Setting<T> of(T value) {
         Objects.requireNonNull(value, "value");
-        return new Setting<>(null, new Reading<>(value, new Origin(Origin.DEFAULTS, "value", 0, 0)));
+        return new Setting<>(null, SettingValue.of(new Reading<>(value, new Origin(Origin.DEFAULTS, "value", 0, 0))));
     }
 
     /** The present value. */
     @Override
     public T get() {
-        Reading<T> now = current;
-        return now != null ? now.value() : reading().value();
+        return present().value();
+    }
+
+    /**
+     * The present value for a request of that subject: a candidate if the subject is in the audience of a {@linkplain
+     * dev.confab.Rollout rollout} for requests, otherwise what {@link #get()} returns. As that, it neither allocates nor blocks.
+     */
+    public T get(Subject subject) {
+        return subject.choose(present());
     }
 
     /** The present value and where it comes from. */
     public Reading<T> reading() {
-        Reading<T> now = current;
+        return present().reading();
+    }
+
+    private SettingValue<T> present() {
+        SettingValue<T> now = current;
         return now != null
                 ? now
                 : Objects.requireNonNull(updater, "only what is kept can rest").wake();
     }
 
-    /** The version of the key that the present value comes from; 0 where it is a default or overridden in this process. */
+    /** The version of the key that the present value comes from; 0 where it is a default, a candidate, or overridden in this process. */
     public long version() {
-        return reading().origin().version();
+        return origin().version();
     }
 
     /** Where the present value comes from. */
     public Origin origin() {
-        return reading().origin();
+        return present().origin();
     }
 
     /**

@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * What a listener is told in one call: all matching changes of one commit, or a computed group of changes. The events
- * of one subscription only go forward, by epoch, then by revision. Immutable.
+ * of one subscription only go forward, by epoch, then by revision; only the candidates of a rollout can come or go at the revision of
+ * the event before. Immutable.
  */
 public final class WatchEvent {
 
@@ -18,7 +19,7 @@ public final class WatchEvent {
         COMMIT,
         /** The values that were present when the subscription began, all of them; see {@link Watch#withPresent}. */
         PRESENT,
-        /** Computed in place of the commits in between, which this subscription will not hear of. */
+        /** Computed in place of the commits in between, which this subscription will not hear of; or candidates came or went. */
         DIFFERENCE
     }
 

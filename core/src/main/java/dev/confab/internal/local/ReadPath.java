@@ -1,12 +1,14 @@
 package dev.confab.internal.local;
 
 import dev.confab.internal.gossip.Steppable;
+import dev.confab.internal.replica.CandidateOverlay;
 import dev.confab.internal.replica.LayeredViews;
-import dev.confab.internal.replica.ReadableState;
 import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.settings.SettingHub;
+import dev.confab.internal.state.State;
 import dev.confab.internal.watch.WatchHub;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
@@ -17,18 +19,19 @@ import java.util.function.BiConsumer;
 public final class ReadPath implements Steppable {
 
     private final LocalState local;
-    private final NodeThreads threads;
+    private final CandidateOverlay overlay;
     private final LayeredViews views;
     private final SettingHub settings;
     private final WatchHub watches;
 
     public ReadPath(String node, LocalState local, NodeThreads threads) {
         this.local = local;
-        this.threads = threads;
+
         Replica replica = local.replica();
-        this.views = new LayeredViews(local.readableState()::state);
+        this.overlay = CandidateOverlay.over(replica.node(), local.readableState());
+        this.views = new LayeredViews(overlay::state);
         // Whoever listens is told last: all that can be read shows by then what it hears of.
-        local.readableState().observe(views);
+        overlay.observe(views);
         this.settings = new SettingHub(
                 node,
                 views,
@@ -36,14 +39,19 @@ public final class ReadPath implements Steppable {
                 threads.settings(),
                 threads.listeners(),
                 System::nanoTime);
-        this.watches = WatchHub.over(
-                local.readableState(), replica, threads.listeners(), System::nanoTime, WatchHub.SUBSCRIPTIONS_MAX);
+        this.watches =
+                WatchHub.over(overlay, replica, threads.listeners(), System::nanoTime, WatchHub.SUBSCRIPTIONS_MAX);
         views.observe(watches);
     }
 
     /** The state that counts for the application. */
-    public ReadableState readableState() {
-        return local.readableState();
+    public CandidateOverlay readableState() {
+        return overlay;
+    }
+
+    /** The same without the candidates of rollouts. */
+    public State stableState() {
+        return local.readableState().state();
     }
 
     /** Whether that is the bundle. */
@@ -74,6 +82,17 @@ public final class ReadPath implements Steppable {
     public void toldUpTo(long revision, BiConsumer<Object, CompletableFuture<Void>> action) {
         watches.toldUpTo(revision, action);
         settings.toldNewest(action);
+    }
+
+    /** Whether settings show all up to that revision, and all listeners were told and have returned. On the loop. */
+    public boolean hasTold(long revision) {
+        return settings.hasTold(revision) && watches.hasTold(revision);
+    }
+
+    /** Whether there is a setting or listener on one of those keys. */
+    public boolean readsAny(String namespace, Set<String> keys) {
+        return watches.selections(namespace).stream().anyMatch(selection -> selection.matchesAny(keys))
+                || settings.usage().readsAny(namespace, keys);
     }
 
     /** On the loop. */

@@ -2,9 +2,6 @@ package dev.confab.internal.replica;
 
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,11 +19,12 @@ public final class BundleThenReplica implements ReadableState, ReplicaObserver {
     private static final Logger log = LoggerFactory.getLogger(BundleThenReplica.class);
 
     private final Replica replica;
-    private final List<ReplicaObserver> observers = new CopyOnWriteArrayList<>();
+    private final ReplicaObservers observers;
     private volatile @Nullable State bundle;
 
     private BundleThenReplica(Replica replica, State bundle) {
         this.replica = replica;
+        this.observers = new ReplicaObservers(replica.node());
         this.bundle = bundle;
     }
 
@@ -63,32 +61,21 @@ public final class BundleThenReplica implements ReadableState, ReplicaObserver {
         if (before != null && own.revision() > 0) {
             bundle = null;
             log.info("[{}] shows its own configuration at {} in place of the bundle", replica.node(), own.head());
-            tell(observer -> observer.onJumped(before, own));
+            observers.tell(own, observer -> observer.onJumped(before, own));
         }
     }
 
     @Override
     public void onApplied(State before, Commit commit, State after) {
         if (!isShowing()) {
-            tell(observer -> observer.onApplied(before, commit, after));
+            observers.tell(after, observer -> observer.onApplied(before, commit, after));
         }
     }
 
     @Override
     public void onJumped(State before, State after) {
         if (!isShowing()) {
-            tell(observer -> observer.onJumped(before, after));
-        }
-    }
-
-    /** One that throws is logged; the others are still told. */
-    private void tell(Consumer<ReplicaObserver> step) {
-        for (ReplicaObserver observer : observers) {
-            try {
-                step.accept(observer);
-            } catch (RuntimeException e) {
-                log.error("[{}] an observer failed; please report this", replica.node(), e);
-            }
+            observers.tell(after, observer -> observer.onJumped(before, after));
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.PersistentMap;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.model.VersionedValue;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,11 @@ public final class LayeredValues {
     private final List<Namespace> parts;
     private final Namespace values;
     private final PersistentMap<String> respelled;
+
+    /** Computed on first use, as the next; racy on purpose, for every value it can have is right. */
+    private @Nullable LayeredValues stable;
+
+    private volatile @Nullable Map<Candidates, LayeredValues> forRequests;
 
     /** What is other where some keys of the layers have changed; null for a key that does not count any more. */
     private record Changes(Map<String, @Nullable VersionedValue> values, Map<String, @Nullable String> respelled) {
@@ -80,6 +87,34 @@ public final class LayeredValues {
     /** The state of which they are. */
     public State state() {
         return state;
+    }
+
+    /** The namespaces that lie over each other, the highest first. */
+    public List<String> namespaces() {
+        return layers.namespaces();
+    }
+
+    /** What counts without candidates. */
+    public LayeredValues stable() {
+        LayeredValues known = state.candidates().isEmpty() ? this : stable;
+        if (known == null) {
+            known = after(state.stable(), Candidates.keys(state.candidates(), namespaces()), new HashSet<>());
+            stable = known;
+        }
+        return known;
+    }
+
+    /** What counts for a request that gets those candidates. All settings share it. */
+    public LayeredValues forRequest(Candidates admitted) {
+        Map<Candidates, LayeredValues> known = forRequests;
+        if (known == null) {
+            known = new ConcurrentHashMap<>();
+            forRequests = known;
+        }
+        return known.computeIfAbsent(
+                admitted,
+                absent -> after(
+                        state.forRequest(admitted), Candidates.keys(List.of(admitted), namespaces()), new HashSet<>()));
     }
 
     /** What counts, by key. */

@@ -1,7 +1,9 @@
 package dev.confab.internal.replica;
 
-import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.Change;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.rollout.Candidates;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -68,14 +70,14 @@ public final class LayeredView {
         return isResting;
     }
 
-    /** Follows the commit; null where it rests. */
+    /** Follows those changes, and the candidates that came or went; null where it rests. */
     @Nullable
-    Step apply(Commit commit, State after) {
+    Step apply(List<Change> changes, List<Candidates> candidates, State after) {
         LayeredValues before = present;
         if (before == null) {
             return null;
         }
-        Set<String> touched = layers.touchedBy(commit);
+        Set<String> touched = layers.touchedBy(changes, candidates);
         Set<String> changed = new TreeSet<>();
         return step(before, before.after(after, touched, changed), changed, touched);
     }

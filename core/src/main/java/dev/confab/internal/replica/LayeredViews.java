@@ -2,6 +2,7 @@ package dev.confab.internal.replica;
 
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.rollout.Candidates;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
@@ -58,6 +59,9 @@ public final class LayeredViews implements ReplicaObserver {
         void onApplied(LayeredView view, Commit commit, LayeredView.Step step);
 
         void onJumped(LayeredView view, LayeredView.Step step);
+
+        /** Candidates came or went, so no commit describes the step. */
+        void onCandidates(LayeredView view, LayeredView.Step step);
     }
 
     /** @param state what is read on this node now */
@@ -136,8 +140,23 @@ public final class LayeredViews implements ReplicaObserver {
 
     @Override
     public void onApplied(State before, Commit commit, State after) {
-        Map<LayeredView, LayeredView.Step> steps = steps(view -> view.apply(commit, after));
-        observers.forEach(observer -> steps.forEach((view, step) -> observer.onApplied(view, commit, step)));
+        List<Candidates> changed = Candidates.changed(before, after);
+        List<Candidates> forNode = Candidates.forNode(changed);
+        Map<LayeredView, LayeredView.Step> steps = steps(view -> view.apply(commit.changes(), changed, after));
+        observers.forEach(observer -> steps.forEach((view, step) -> {
+            if (Candidates.keys(forNode, view.layers().namespaces()).isEmpty()) {
+                observer.onApplied(view, commit, step);
+            } else {
+                observer.onCandidates(view, step);
+            }
+        }));
+    }
+
+    @Override
+    public void onCandidates(State before, State after) {
+        List<Candidates> changed = Candidates.changed(before, after);
+        Map<LayeredView, LayeredView.Step> steps = steps(view -> view.apply(List.of(), changed, after));
+        observers.forEach(observer -> steps.forEach(observer::onCandidates));
     }
 
     @Override

@@ -1,11 +1,10 @@
 package dev.confab.internal.replica;
 
 import dev.confab.internal.state.Change;
-import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.rollout.Candidates;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -58,10 +57,10 @@ public record Layers(List<LocalLayer> overrides, List<String> namespaces) {
         return overrides.isEmpty() && namespaces.size() == 1;
     }
 
-    /** The keys that the commit changes in one of these namespaces. */
-    Set<String> touchedBy(Commit commit) {
-        Set<String> touched = new HashSet<>();
-        for (Change change : commit.changes()) {
+    /** The keys that those changes and candidates have in one of these namespaces. */
+    Set<String> touchedBy(List<Change> changes, List<Candidates> candidates) {
+        Set<String> touched = Candidates.keys(candidates, namespaces);
+        for (Change change : changes) {
             if (namespaces.contains(change.namespace())) {
                 touched.add(change.key());
             }

@@ -4,7 +4,8 @@ import dev.confab.internal.state.State;
 
 /**
  * What the application is shown on this node: the {@link Replica} itself, or, until the node has a configuration of its own, a
- * bundle ({@link BundleThenReplica}). Ledger, gossip and disk never ask here, only the replica.
+ * bundle ({@link BundleThenReplica}), with candidates laid over it ({@link CandidateOverlay}).
+ * Ledger, gossip and disk never ask here, only the replica.
  */
 public interface ReadableState {
 

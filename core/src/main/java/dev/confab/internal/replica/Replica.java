@@ -12,7 +12,6 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +36,7 @@ public final class Replica implements ReadableState {
     private final Clock clock;
     private final RecentCommits recent;
     private final RevisionWaiters revisionWaiters;
-    private final List<ReplicaObserver> observers = new CopyOnWriteArrayList<>();
+    private final ReplicaObservers observers;
     private final LongAdder appliedCommits = new LongAdder();
     private boolean isTelling;
     private volatile State state;
@@ -50,6 +49,7 @@ public final class Replica implements ReadableState {
      */
     public Replica(PeerId node, State initial, ReplicaLimits limits, Clock clock) {
         this.node = node;
+        this.observers = new ReplicaObservers(node);
         this.clock = clock;
         this.state = initial;
         this.recent = new RecentCommits(limits, initial.head());
@@ -272,16 +272,8 @@ public final class Replica implements ReadableState {
     private void publish(State after, Consumer<ReplicaObserver> tell) {
         state = after;
         isTelling = true;
-        observers.forEach(observer -> tellSafely(observer, tell, after));
+        observers.tell(after, tell);
         isTelling = false;
         revisionWaiters.tell(after);
-    }
-
-    private void tellSafely(ReplicaObserver observer, Consumer<ReplicaObserver> tell, State after) {
-        try {
-            tell.accept(observer);
-        } catch (RuntimeException e) {
-            log.error("[{}] an observer failed at revision={}; please report this", node, after.revision(), e);
-        }
     }
 }

@@ -14,4 +14,7 @@ public interface ReplicaObserver {
 
     /** A snapshot took the place of {@code before}; the commits in between will not be heard of. */
     void onJumped(State before, State after);
+
+    /** The node took candidates or gave them up, at the same revision. Only a {@link CandidateOverlay} says so. */
+    default void onCandidates(State before, State after) {}
 }

@@ -9,6 +9,9 @@ import dev.confab.settings.Reading;
 import dev.confab.settings.Rejection;
 import dev.confab.settings.Setting;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -33,6 +36,7 @@ final class Binding<T> extends SettingUpdater<T> {
     private final CountDownLatch first = new CountDownLatch(1);
     private final SettingProgress progress;
     private volatile boolean isGood; // whether its last value is one that was agreed on as a whole, and so stays
+    private volatile @Nullable Map<String, String> texts; // of which its value was made; null if that failed
 
     /** How the node refers to a binding, and what that asked for. */
     static final class Handle extends SettingUpdater.Handle<Binding<?>> {
@@ -69,7 +73,7 @@ final class Binding<T> extends SettingUpdater<T> {
     }
 
     Binding(SettingHub hub, BindingCache.Place place, SettingDefinition<T> recipe, T fallback) {
-        super(place.toString(), fallback, new Reading<>(fallback, Origins.ofDefault(recipe.name())));
+        super(place.toString(), fallback, SettingValue.of(new Reading<>(fallback, Origins.ofDefault(recipe.name()))));
         this.hub = hub;
         this.view = place.view();
         this.recipe = recipe;
@@ -99,6 +103,12 @@ final class Binding<T> extends SettingUpdater<T> {
 
     SettingDefinition<T> recipe() {
         return recipe;
+    }
+
+    /** The keys of which its value was made. */
+    Set<String> keysRead() {
+        Map<String, String> read = texts;
+        return read == null ? Set.of() : read.keySet();
     }
 
     LayeredView view() {
@@ -185,6 +195,11 @@ final class Binding<T> extends SettingUpdater<T> {
         return isBusy() && progress.includes(revision);
     }
 
+    /** Whether what that revision or an earlier one changed may not show yet. On the node loop. */
+    boolean isBehindAny(long revision) {
+        return isBusy() && progress.beginsBy(revision);
+    }
+
     /** Whether code of the application runs that makes it, or what follows from it. */
     boolean isBeingMade() {
         return progress.isBeingMade();
@@ -227,7 +242,7 @@ final class Binding<T> extends SettingUpdater<T> {
 
     /**
      * Leaves to a run elsewhere what the node loop has no time for: those that follow from it, whose functions are code of the
-     * application, and to say who wrote what cannot be taken.
+     * application, variants for requests, and to say who wrote what cannot be taken.
      */
     private void followAlone() {
         if (!isResting()) {
@@ -243,53 +258,76 @@ final class Binding<T> extends SettingUpdater<T> {
      * What it asks for may change with what it finds; then it looks whether that changed before it was followed.
      *
      * @param isThorough whether it looks what can be made without what is at fault, and says what that is
-     * @return whether there is nothing of that kind
+     * @return whether it took a value
      */
     private boolean followNewest(boolean isThorough) {
         LayeredValues values;
-        ResolvedValue<T> resolvedValue;
+        boolean isTaken;
         boolean asksForMore;
         do {
             values = view.present();
-            resolvedValue = isThorough ? ResolvedValue.of(recipe, values, !isGood) : ResolvedValue.once(recipe, values);
-            asksForMore = !resolvedValue.asked().equals(handle.asked());
-            if (asksForMore) {
-                handle.ask(resolvedValue.asked());
+            CandidateResolution<T> resolution = new CandidateResolution<>(
+                    each -> isThorough ? ResolvedValue.of(recipe, each, !isGood) : ResolvedValue.once(recipe, each),
+                    values,
+                    hub.faults());
+            if (isThorough) {
+                resolution.complete();
             }
-            if (isThorough || !(resolvedValue.attempt() instanceof Resolution.Failed<T>)) {
-                take(resolvedValue);
+            asksForMore = !resolution.asked().equals(handle.asked());
+            if (asksForMore) {
+                handle.ask(resolution.asked());
+            }
+            isTaken = isThorough || resolution.isComplete();
+            if (isTaken) {
+                take(resolution);
             }
         } while (asksForMore && values != view.present());
-        return !(resolvedValue.attempt() instanceof Resolution.Failed<T>);
+        return isTaken;
     }
 
-    private void take(ResolvedValue<T> resolvedValue) {
-        if (resolvedValue.attempt() instanceof Resolution.Failed<T>) {
-            showLastIfHidden();
-        } else {
-            isGood = resolvedValue.isWhole() && resolvedValue.attempt() instanceof Resolution.Made<T>;
-            showIfOther(reading(resolvedValue.attempt()));
+    private void take(CandidateResolution<T> resolution) {
+        ResolvedValue<T> own = resolution.variant(0);
+        Optional<Reading<T>> made = reading(own)
+                .map(reading ->
+                        isUnchangedByRollout(resolution) ? new Reading<>(last().value(), reading.origin()) : reading);
+        SettingValue<T> next = made.map(reading -> SettingValue.of(reading, resolution.forNode()))
+                .orElseGet(() -> lastGood(resolution.forNode()));
+        if (made.isPresent()) {
+            isGood = own.isWhole() && own.attempt() instanceof Resolution.Made<T>;
         }
-        if (resolvedValue.refused().isEmpty()) {
+        texts = made.isPresent() ? own.texts() : null;
+        showIfOther(next.withVariants(
+                resolution.forRequests(),
+                number -> reading(resolution.variant(number)).map(Reading::value)));
+        if (resolution.refused().isEmpty()) {
             hub.refused().accepted(this);
         } else {
-            hub.refused().rejected(this, resolvedValue.refused());
+            hub.refused().rejected(this, resolution.refused());
         }
     }
 
-    private Reading<T> reading(Resolution<T> attempt) {
-        if (attempt instanceof Resolution.Made<T> made) {
-            return new Reading<>(made.value(), made.origin());
+    /** Steps and promotions keep the object, or listeners would hear of them if its type has no equals. */
+    private boolean isUnchangedByRollout(CandidateResolution<T> resolution) {
+        return (resolution.hasCandidates() || last().hasCandidates())
+                && resolution.variant(0).texts().equals(texts);
+    }
+
+    /** Absent if it could not be made. */
+    private Optional<Reading<T>> reading(ResolvedValue<T> resolved) {
+        if (resolved.attempt() instanceof Resolution.Made<T> made) {
+            return Optional.of(new Reading<>(made.value(), made.origin()));
         }
-        return attempt instanceof Resolution.Unset<T>
-                ? new Reading<>(fallback(), Origins.ofDefault(recipe.name()))
-                : last();
+        return resolved.attempt() instanceof Resolution.Unset<T>
+                ? Optional.of(new Reading<>(fallback(), Origins.ofDefault(recipe.name())))
+                : Optional.empty();
     }
 
     /** Whether the value is another is asked last: its equals may be code of the application, where the value is none of ours. */
-    private void showIfOther(Reading<T> next) {
-        Reading<T> present = present();
+    private void showIfOther(SettingValue<T> next) {
+        SettingValue<T> present = present();
         if (present == null
+                || present.hasCandidates()
+                || next.hasCandidates()
                 || !next.origin().equals(present.origin())
                 || !SafeEquality.areEqual(next.value(), present.value())) {
             show(next);

@@ -6,6 +6,7 @@ import dev.confab.internal.state.KeyGroups;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,14 @@ final class BindingIndex {
             keys.forEach(key -> index.addInterested(key, interested));
         }
         return interested;
+    }
+
+    /** Those that have that namespace among their layers. */
+    synchronized List<Binding<?>> reading(String namespace) {
+        return byView.keySet().stream()
+                .filter(view -> view.layers().namespaces().contains(namespace))
+                .flatMap(view -> in(view).stream())
+                .toList();
     }
 
     /** Those that ask for anything. */

@@ -1,11 +1,13 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.settings.Reading;
 import java.lang.ref.ReferenceQueue;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /** Keeps a setting up to date that follows from another. Confined to the binding's turns once it is made. */
 final class Derivation<T, R> extends SettingUpdater<R> {
@@ -13,7 +15,8 @@ final class Derivation<T, R> extends SettingUpdater<R> {
     private final SettingUpdater<T> source;
     private final Function<? super T, ? extends R> function;
     private final Handle handle;
-    private @Nullable Reading<T> from;
+    private SettingValue<T> from;
+    private boolean isRejected;
 
     /** How the setting that others follow from refers to them. */
     static final class Handle extends SettingUpdater.Handle<Derivation<?, ?>> {
@@ -35,8 +38,8 @@ final class Derivation<T, R> extends SettingUpdater<R> {
     private Derivation(
             SettingUpdater<T> source,
             Function<? super T, ? extends R> function,
-            Reading<R> first,
-            @Nullable Reading<T> from) {
+            SettingValue<R> first,
+            SettingValue<T> from) {
         super(source.name() + " mapped", first.value(), first);
         this.source = source;
         this.function = function;
@@ -47,18 +50,23 @@ final class Derivation<T, R> extends SettingUpdater<R> {
 
     /** @throws IllegalArgumentException where the function fails now, and for the default as well */
     static <T, R> Derivation<T, R> of(SettingUpdater<T> source, Function<? super T, ? extends R> function) {
-        Reading<T> from = source.reading();
+        SettingValue<T> from = source.current();
+        Derivation<T, R> derivation;
         try {
-            R first = apply(function, from.value());
-            return new Derivation<>(source, function, new Reading<>(first, from.origin()), from);
+            derivation = new Derivation<>(source, function, derived(apply(function, from.value()), from), from);
         } catch (Throwable e) {
-            R first = ofDefault(source, function, e);
-            Reading<R> reading =
-                    new Reading<>(first, Origins.ofDefault(from.origin().key()));
-            Derivation<T, R> derivation = new Derivation<>(source, function, reading, from);
-            derivation.reject(from, e);
-            return derivation;
+            Reading<R> first = new Reading<>(
+                    ofDefault(source, function, e),
+                    Origins.ofDefault(from.origin().key()));
+            derivation = new Derivation<>(source, function, SettingValue.of(first), from);
+            derivation.reject(e);
         }
+        derivation.showWithVariants(derivation.last());
+        return derivation;
+    }
+
+    private static <R> SettingValue<R> derived(R value, SettingValue<?> from) {
+        return SettingValue.of(new Reading<>(value, from.origin()), from.forNode());
     }
 
     private static <T, R> R ofDefault(
@@ -96,7 +104,7 @@ final class Derivation<T, R> extends SettingUpdater<R> {
     /** Follows the other from now on. What that has is read afterwards, so that no change is missed. */
     void begin() {
         source.followers().derivations().add(handle);
-        source.reading();
+        source.current();
         binding().coalescingTask().runHere(this::followSource);
     }
 
@@ -109,27 +117,59 @@ final class Derivation<T, R> extends SettingUpdater<R> {
 
     /** Brings it up to date, and those that follow from it. */
     void followSource() {
-        Reading<T> next = source.present();
+        SettingValue<T> next = source.present();
         if (next == null || isResting()) {
             return;
         }
         if (next != from || present() == null) {
+            boolean isUnchangedByRollout =
+                    !isRejected && next.value() == from.value() && (next.hasCandidates() || from.hasCandidates());
             from = next;
             try {
-                show(new Reading<>(apply(function, next.value()), next.origin()));
+                showWithVariants(derived(isUnchangedByRollout ? last().value() : apply(function, next.value()), next));
+                isRejected = false;
                 binding().hub().refused().accepted(this);
             } catch (Throwable e) { // whatever it throws: the others that follow go on
-                showLastIfHidden();
-                reject(next, e);
+                showWithVariants(lastGood(next.forNode()));
+                reject(e);
             }
         }
         followers().updateDerivations();
     }
 
-    private void reject(Reading<T> refused, Throwable cause) {
+    private void showWithVariants(SettingValue<R> value) {
+        if (value != present() || value.hasCandidates() || from.hasCandidates()) {
+            show(value.withVariants(from.forRequests(), this::variant));
+        }
+    }
+
+    private Optional<R> variant(int number) {
+        T candidate = from.variant(number);
+        try {
+            return candidate == from.value() ? Optional.empty() : Optional.of(apply(function, candidate));
+        } catch (Throwable e) { // such requests get the value of all others
+            IntStream.range(0, from.forRequests().size())
+                    .filter(bit -> (number >> bit & 1) == 1)
+                    .forEach(bit -> report(from.forRequests().get(bit), e));
+            return Optional.empty();
+        }
+    }
+
+    private void reject(Throwable cause) {
+        isRejected = true;
+        from.forNode().forEach(candidates -> report(candidates, cause));
         binding()
                 .hub()
                 .refused()
-                .rejected(this, refused.origin(), "the function of map failed: " + BindingError.reason(cause));
+                .rejected(this, from.origin(), "the function of map failed: " + BindingError.reason(cause));
+    }
+
+    private void report(Candidates candidates, Throwable cause) {
+        binding()
+                .hub()
+                .faults()
+                .report(
+                        candidates.rollout(),
+                        "the function of " + this + " threw " + cause.getClass().getName());
     }
 }

@@ -25,6 +25,7 @@ final class EffectiveTexts implements KeyTexts {
     private final Set<String> keys = new LinkedHashSet<>();
     private final Set<String> prefixes = new LinkedHashSet<>();
     private final Set<String> used = new LinkedHashSet<>();
+    private final Map<String, String> read = new HashMap<>();
     private final Set<String> answered = new HashSet<>();
     private final Map<String, Integer> layersOfLists = new HashMap<>();
 
@@ -95,6 +96,11 @@ final class EffectiveTexts implements KeyTexts {
         }
     }
 
+    /** The texts that were read so far, by key. */
+    Map<String, String> read() {
+        return Map.copyOf(read);
+    }
+
     /** What was asked for so far. */
     Asked asked() {
         return new Asked(keys, prefixes);
@@ -125,10 +131,11 @@ final class EffectiveTexts implements KeyTexts {
         String exact = present.values().value(key);
         if (exact != null) {
             used.add(key);
+            read.put(key, exact);
             return exact;
         }
         List<String> others = spellings(key);
-        return others.isEmpty() ? null : present.values().value(others.get(0));
+        return others.isEmpty() ? null : read.computeIfAbsent(others.get(0), present.values()::value);
     }
 
     private List<String> ofHighest(List<String> found) {

@@ -30,6 +30,10 @@ final class Followers<T> {
         return subscriptions.isEmpty() && derivations.isEmpty();
     }
 
+    boolean wereTold(long revision) {
+        return subscriptions.stream().allMatch(subscription -> subscription.wasTold(revision));
+    }
+
     /** The setting may have another value. */
     void signalListeners() {
         subscriptions.forEach(SettingSubscription::signal);

@@ -39,6 +39,11 @@ final class LaggingSettings {
         return all;
     }
 
+    /** Whether all settings show what was changed up to that revision. */
+    boolean haveShown(long revision) {
+        return changed.stream().noneMatch(binding -> binding.isBehindAny(revision));
+    }
+
     /** Whether all settings show what was changed, and nothing is said of any that did not. */
     boolean isEmpty() {
         changed.removeIf(binding -> !binding.isBusy());

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -60,6 +61,12 @@ final class Rejections {
                 .filter(entry -> isMeant.test(entry.getKey()))
                 .flatMap(entry -> entry.getValue().stream())
                 .toList();
+    }
+
+    synchronized Optional<Rejection> first(BiPredicate<SettingUpdater<?>, Rejection> isMeant) {
+        return present.entrySet().stream()
+                .flatMap(entry -> entry.getValue().stream().filter(one -> isMeant.test(entry.getKey(), one)))
+                .findFirst();
     }
 
     /** How many there were since the start. */

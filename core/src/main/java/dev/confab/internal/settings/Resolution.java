@@ -3,6 +3,7 @@ package dev.confab.internal.settings;
 import dev.confab.settings.Origin;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
 
 /** What came of making a setting's value out of the values that count. */
@@ -22,6 +23,24 @@ sealed interface Resolution<T> {
         public Asked {
             keys = Set.copyOf(keys);
             prefixes = Set.copyOf(prefixes);
+        }
+
+        /** Whether one of those uniform keys was looked at, or is below one that was. */
+        boolean includesAny(NavigableSet<String> others) {
+            return !others.isEmpty()
+                    && (keys.stream().anyMatch(others::contains)
+                            || prefixes.stream().anyMatch(prefix -> hasBelow(others, prefix)));
+        }
+
+        private static boolean hasBelow(NavigableSet<String> keys, String prefix) {
+            return prefix.isEmpty()
+                    || hasPrefix(keys, prefix)
+                    || hasPrefix(keys, prefix.substring(0, prefix.length() - 1) + "[");
+        }
+
+        private static boolean hasPrefix(NavigableSet<String> keys, String prefix) {
+            String next = keys.ceiling(prefix);
+            return next != null && next.startsWith(prefix);
         }
 
         Asked and(Asked more) {

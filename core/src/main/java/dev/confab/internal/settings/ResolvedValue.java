@@ -5,6 +5,7 @@ import dev.confab.internal.settings.Resolution.Asked;
 import dev.confab.model.VersionedValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -17,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param refused what it did without, or failed at
  * @param asked what decides on what comes of the next
  * @param isWhole whether it has all that is agreed on
+ * @param texts what the last attempt read, by key
  */
-record ResolvedValue<T>(Resolution<T> attempt, List<Refused> refused, Asked asked, boolean isWhole) {
+record ResolvedValue<T>(
+        Resolution<T> attempt, List<Refused> refused, Asked asked, boolean isWhole, Map<String, String> texts) {
 
     /** After how many attempts a value is given up: each does without one layer of some keys. */
     private static final int TRIES_MAX = 100;
@@ -32,8 +35,9 @@ record ResolvedValue<T>(Resolution<T> attempt, List<Refused> refused, Asked aske
 
     /** Makes it of these values as they are, or not at all. */
     static <T> ResolvedValue<T> once(SettingDefinition<T> recipe, LayeredValues values) {
-        Resolution<T> attempt = recipe.make(new EffectiveTexts(values));
-        return new ResolvedValue<>(attempt, refused(attempt, values), attempt.asked(), true);
+        EffectiveTexts texts = new EffectiveTexts(values);
+        Resolution<T> attempt = recipe.make(texts);
+        return new ResolvedValue<>(attempt, refused(attempt, values), attempt.asked(), true, texts.read());
     }
 
     /**
@@ -76,7 +80,7 @@ record ResolvedValue<T>(Resolution<T> attempt, List<Refused> refused, Asked aske
     private ResolvedValue<T> then(ResolvedValue<T> next, boolean isNextWhole) {
         List<Refused> all = new ArrayList<>(refused);
         next.refused.stream().filter(one -> !all.contains(one)).forEach(all::add);
-        return new ResolvedValue<>(next.attempt, all, asked.and(next.asked), isNextWhole);
+        return new ResolvedValue<>(next.attempt, all, asked.and(next.asked), isNextWhole, next.texts);
     }
 
     private static List<Refused> refused(Resolution<?> attempt, LayeredValues values) {

@@ -1,6 +1,7 @@
 package dev.confab.internal.settings;
 
 import dev.confab.internal.concurrent.CallTotals;
+import dev.confab.internal.replica.CandidateFaults;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.LayeredViews;
 import dev.confab.internal.replica.Layers;
@@ -53,6 +54,7 @@ public final class SettingHub implements LayeredViews.Observer {
     private final Rejections rejections;
     private final LaggingSettings laggingSettings = new LaggingSettings();
     private final CallTotals listenerCalls = new CallTotals();
+    private volatile CandidateFaults faults = CandidateFaults.IGNORED;
     private long nextLookNanos; // confined to the node loop
 
     /**
@@ -174,6 +176,23 @@ public final class SettingHub implements LayeredViews.Observer {
         return laggingSettings.shown(revision);
     }
 
+    /** Whether the settings show all up to that revision, and their listeners were told and have returned. On the node loop. */
+    public boolean hasTold(long revision) {
+        return laggingSettings.haveShown(revision)
+                && listeners.settings().stream()
+                        .allMatch(updater -> updater.followers().wereTold(revision));
+    }
+
+    /** Which keys the settings read. */
+    public SettingUsage usage() {
+        return new SettingUsage(bindingIndex, rejections);
+    }
+
+    /** Reports settings and their listeners that fail on a candidate from now on. */
+    public void reportTo(CandidateFaults newFaults) {
+        faults = newFaults;
+    }
+
     /** Looks now and then which settings are late, and says so. On the node loop. */
     public void onTick() {
         long now = nanoTime.getAsLong();
@@ -202,6 +221,12 @@ public final class SettingHub implements LayeredViews.Observer {
         changed(bindingIndex.in(view), from, step.after().state().revision());
     }
 
+    /** Whoever waits for the commit that admitted this node waits for them too, and that may be an earlier one. */
+    @Override
+    public void onCandidates(LayeredView view, LayeredView.Step step) {
+        changed(bindingIndex.in(view, step.touched()), 0, step.after().state().revision());
+    }
+
     private void changed(Set<Binding<?>> bindings, long from, long to) {
         for (Binding<?> binding : bindings) {
             binding.changed(from, to);
@@ -212,6 +237,10 @@ public final class SettingHub implements LayeredViews.Observer {
     /** Takes no more listeners. Settings keep their values. Idempotent. */
     public void close() {
         listeners.close();
+    }
+
+    CandidateFaults faults() {
+        return faults;
     }
 
     DecodedValues decoded() {

@@ -26,6 +26,10 @@ final class SettingProgress {
         shownTo = to;
     }
 
+    boolean beginsBy(long revision) {
+        return shownFrom <= revision;
+    }
+
     boolean includes(long revision) {
         return shownFrom <= revision && revision <= shownTo;
     }

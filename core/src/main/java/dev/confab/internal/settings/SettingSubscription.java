@@ -2,7 +2,7 @@ package dev.confab.internal.settings;
 
 import dev.confab.internal.concurrent.CallTotals;
 import dev.confab.internal.concurrent.CoalescingTask;
-import dev.confab.settings.Reading;
+import dev.confab.internal.replica.CandidateFaults;
 import dev.confab.settings.SettingListener;
 import dev.confab.watch.Subscription;
 import dev.confab.watch.Told;
@@ -25,7 +25,7 @@ final class SettingSubscription<T> implements Subscription {
     private final LongSupplier nanoTime;
     private final CallTotals calls;
     private final CoalescingTask coalescingTask;
-    private Reading<T> heard; // confined to the turns
+    private SettingValue<T> heard; // confined to the turns
     private volatile @Nullable Told told;
     private volatile boolean isClosed;
 
@@ -40,7 +40,7 @@ final class SettingSubscription<T> implements Subscription {
         this.listener = listener;
         this.nanoTime = nanoTime;
         this.calls = updater.binding().hub().listenerCalls();
-        this.heard = updater.reading();
+        this.heard = updater.current();
         this.coalescingTask = new CoalescingTask(shared, own, this::tell, this::failed);
     }
 
@@ -52,6 +52,12 @@ final class SettingSubscription<T> implements Subscription {
     /** A future that completes when the listener was told of the value that the setting has now. */
     CompletableFuture<Void> toldNewest() {
         return coalescingTask.afterNext();
+    }
+
+    /** Whether the listener was told of the value of that revision or a later one, and has returned. */
+    boolean wasTold(long revision) {
+        Told last = told;
+        return !coalescingTask.isBusy() || last != null && last.revision() > revision;
     }
 
     /** What the listener was told last; absent where it was told nothing yet. */
@@ -66,13 +72,21 @@ final class SettingSubscription<T> implements Subscription {
     }
 
     private void tell() {
-        Reading<T> before = heard;
-        Reading<T> now = updater.reading();
+        SettingValue<T> before = heard;
+        SettingValue<T> now = updater.current();
         heard = now;
         if (!isClosed && !SafeEquality.areEqual(before.value(), now.value())) {
             long start = nanoTime.getAsLong();
             try {
                 listener.onChange(before.value(), now.value());
+            } catch (Throwable e) {
+                CandidateFaults faults = updater.binding().hub().faults();
+                now.forNode()
+                        .forEach(each -> faults.report(
+                                each.rollout(),
+                                "a listener of " + updater + " threw "
+                                        + e.getClass().getName()));
+                throw e;
             } finally {
                 long tookNanos = nanoTime.getAsLong() - start;
                 told = new Told(updater.toString(), now.origin().revision(), Duration.ofNanos(tookNanos));
@@ -86,7 +100,7 @@ final class SettingSubscription<T> implements Subscription {
         log.error(
                 "{}: a listener failed at version={}, or its executor took no task; it stays subscribed",
                 updater,
-                updater.reading().origin().version(),
+                updater.current().origin().version(),
                 cause);
     }
 }

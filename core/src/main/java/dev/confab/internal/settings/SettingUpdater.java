@@ -1,11 +1,12 @@
 package dev.confab.internal.settings;
 
-import dev.confab.settings.Reading;
+import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.settings.Setting;
 import dev.confab.settings.SettingListener;
 import dev.confab.watch.Subscription;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,7 +24,8 @@ public abstract class SettingUpdater<T> {
     private final Setting<T> setting;
     private final Followers<T> followers = new Followers<>();
     private final AtomicInteger users = new AtomicInteger();
-    private volatile Reading<T> last;
+    private volatile SettingValue<T> last;
+    private volatile SettingValue<T> lastStable;
     private volatile boolean isResting;
 
     /** How the node refers to an updater. */
@@ -45,10 +47,11 @@ public abstract class SettingUpdater<T> {
     }
 
     /** @param first the value until another is shown, which then was the last good one */
-    SettingUpdater(String name, T fallback, Reading<T> first) {
+    SettingUpdater(String name, T fallback, SettingValue<T> first) {
         this.name = name;
         this.fallback = fallback;
         this.last = first;
+        this.lastStable = first;
         this.setting = SettingAccess.SETTING.get().create(this, first);
     }
 
@@ -83,7 +86,7 @@ public abstract class SettingUpdater<T> {
         Executor shared = hub.listeners().add(this);
         SettingSubscription<T> subscription = new SettingSubscription<>(this, listener, shared, own, hub.nanoTime());
         followers.add(subscription);
-        reading(); // wakes it where it rests
+        current(); // wakes it where it rests
         subscription.signal(); // it may have changed meanwhile
         return subscription;
     }
@@ -108,17 +111,18 @@ public abstract class SettingUpdater<T> {
     }
 
     /** What the setting has; made now where it rests. */
-    final Reading<T> reading() {
-        return setting.reading();
+    final SettingValue<T> current() {
+        SettingValue<T> now = present();
+        return now != null ? now : wake();
     }
 
     /** What can be read without making it; null while it rests. */
-    final @Nullable Reading<T> present() {
+    final @Nullable SettingValue<T> present() {
         return SettingAccess.SETTING.get().present(setting);
     }
 
     /** What was shown last. */
-    final Reading<T> last() {
+    final SettingValue<T> last() {
         return last;
     }
 
@@ -135,19 +139,20 @@ public abstract class SettingUpdater<T> {
     abstract Handle<?> handle();
 
     /** Shows another value. In a turn. */
-    final void show(Reading<T> next) {
+    final void show(SettingValue<T> next) {
         set(next);
         last = next;
-    }
-
-    /** Shows the last good value again, where the setting rested and there is no other. In a turn. */
-    final void showLastIfHidden() {
-        if (present() == null) {
-            set(last);
+        if (next.forNode().isEmpty()) {
+            lastStable = next;
         }
     }
 
-    private void set(Reading<T> next) {
+    /** The value that stays if no other can be made with those candidates. One whose rollout has ended must not. */
+    final SettingValue<T> lastGood(List<Candidates> forNode) {
+        return forNode.containsAll(last.forNode()) ? last : lastStable;
+    }
+
+    private void set(SettingValue<T> next) {
         SettingAccess.SETTING.get().show(setting, next);
         followers.signalListeners();
     }
@@ -156,7 +161,7 @@ public abstract class SettingUpdater<T> {
      * Makes the value of a setting that rests, and keeps it up to date again from now on. Waits where another thread is at it, but not
      * for code that hangs, nor in such code: then it is the last good one.
      */
-    public final Reading<T> wake() {
+    public final SettingValue<T> wake() {
         for (SettingUpdater<?> one = this; one != null; one = one.source()) {
             binding().hub().kept().add(one);
         }

@@ -2,6 +2,7 @@ package dev.confab.internal.state;
 
 import dev.confab.gossip.wire.Head;
 import dev.confab.internal.schema.Schema;
+import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.model.ChainMismatchException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The whole configuration at one revision: what every node holds in memory, byte for byte the same at equal heads. Immutable;
  * a commit leads to the next state and shares with it all that did not change.
+ *
+ * <p>What the application reads during a rollout is a state too, {@link #withCandidates}. That one is never stored or sent.
  */
 public final class State {
 
@@ -25,6 +28,8 @@ public final class State {
     private final ClusterSettings settings;
     private final PersistentMap<Namespace> namespaces;
     private final long bytes;
+    private final State stable;
+    private final List<Candidates> candidates;
 
     public State(Head head, Instant time, ClusterSettings settings, PersistentMap<Namespace> namespaces, long bytes) {
         this.head = head;
@@ -32,6 +37,18 @@ public final class State {
         this.settings = settings;
         this.namespaces = namespaces;
         this.bytes = bytes;
+        this.stable = this;
+        this.candidates = List.of();
+    }
+
+    private State(State stable, PersistentMap<Namespace> namespaces, List<Candidates> candidates) {
+        this.head = stable.head;
+        this.time = stable.time;
+        this.settings = stable.settings;
+        this.namespaces = namespaces;
+        this.bytes = stable.bytes;
+        this.stable = stable;
+        this.candidates = candidates;
     }
 
     public Head head() {
@@ -120,6 +137,45 @@ public final class State {
             }
         });
         return new State(Head.EMPTY, time, ClusterSettings.UNFOUNDED, bare.build(), bytes);
+    }
+
+    /** The state that the cluster agreed on: this one, without candidates. */
+    public State stable() {
+        return stable;
+    }
+
+    /** The candidates that this state shows, to all reads or to some requests. */
+    public List<Candidates> candidates() {
+        return candidates;
+    }
+
+    /**
+     * Returns this stable state as a node shows it that has those candidates.
+     *
+     * @param shownBefore gives the namespaces that need not be made again
+     */
+    public State withCandidates(List<Candidates> taken, State shownBefore) {
+        if (taken.isEmpty()) {
+            return this;
+        }
+        PersistentMap.Edit<Namespace> shown = namespaces.edit();
+        for (Candidates each : Candidates.forNode(taken)) {
+            for (String name : each.namespaces()) {
+                boolean isSame =
+                        shownBefore.stable.namespace(name) == namespace(name) && shownBefore.candidates.contains(each);
+                shown.put(
+                        name,
+                        isSame ? shownBefore.namespace(name) : namespace(name).with(each.valuesIn(name)));
+            }
+        }
+        return new State(this, shown.build(), taken);
+    }
+
+    /** Returns this state as a request sees it that gets those candidates. */
+    public State forRequest(Candidates admitted) {
+        PersistentMap.Edit<Namespace> shown = namespaces.edit();
+        admitted.namespaces().forEach(name -> shown.put(name, namespace(name).with(admitted.valuesIn(name))));
+        return new State(stable, shown.build(), candidates);
     }
 
     private static Map<String, List<Change>> byNamespace(List<Change> changes) {

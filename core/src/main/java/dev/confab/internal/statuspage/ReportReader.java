@@ -35,7 +35,7 @@ final class ReportReader {
 
     /** @param hasValues whether values are shown, but for secrets */
     StatusReport read(PageQuery query, boolean hasValues) {
-        State state = node.reads().readableState().state();
+        State state = node.reads().stableState();
         Recent recent = recentChanges.at(node.head());
         FleetReader fleet = new FleetReader(node);
         List<Voter> voters = fleet.voters();

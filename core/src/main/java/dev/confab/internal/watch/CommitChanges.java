@@ -6,9 +6,11 @@ import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.Condition;
 import dev.confab.model.VersionedValue;
 import dev.confab.watch.KeyChange;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -52,8 +54,13 @@ record CommitChanges(GroupedCommit grouped, IntFunction<Optional<VersionedValue>
         return grouped.commit();
     }
 
+    /** Those in which it changed values or candidates. */
     Set<String> namespaces() {
-        return grouped.namespaces();
+        Set<String> names = new LinkedHashSet<>();
+        grouped.namespaces()
+                .forEach(
+                        name -> names.add(SystemNamespaces.isCandidates(name) ? SystemNamespaces.subject(name) : name));
+        return names;
     }
 
     NavigableMap<String, KeyChange> in(String namespace) {

@@ -14,15 +14,15 @@ import java.util.Optional;
  *
  * @param undone the commits that led to {@code values} and are to be taken back, oldest first; empty as a rule
  */
-record DeliveredState(String namespace, Namespace values, List<RecentCommit> undone) {
+record DeliveredState(String namespace, long revision, Namespace values, List<RecentCommit> undone) {
 
     static DeliveredState of(NamespaceView view) {
-        return new DeliveredState(view.namespace(), view.values(), List.of());
+        return new DeliveredState(view.namespace(), view.revision(), view.values(), List.of());
     }
 
     /** What the view was before those commits. */
     static DeliveredState before(List<RecentCommit> commits, NamespaceView view) {
-        return new DeliveredState(view.namespace(), view.values(), commits);
+        return new DeliveredState(view.namespace(), view.revision(), view.values(), commits);
     }
 
     /** Returns what each key that the undone commits touched was before the first of them. Decodes them. */

@@ -33,7 +33,7 @@ final class DifferenceEvents {
 
     /**
      * Returns what leads from the one to the other; empty where no matching key differs in value or version. A value out of a
-     * bundle has no version to differ in.
+     * bundle has no version to differ in, nor has a candidate.
      */
     static Optional<WatchEvent> between(Selection selection, DeliveredState from, NamespaceView to) {
         List<KeyChange> changes = new DifferenceEvents(selection, from, to).changes();

@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ final class Mailbox {
     private DeliveredState heard;
     private @Nullable NamespaceView newest;
     private Start.@Nullable After skipped;
+    private boolean isAhead; // whether the listener resumed at a revision that this node had not reached
 
     Mailbox(WatchRequest request, NamespaceView present) {
         this.namespace = present.namespace();
@@ -60,8 +62,9 @@ final class Mailbox {
     }
 
     /** Commits up to that one are known already. */
-    void skipTo(Start.After known) {
+    void skipTo(Start.After known, NamespaceView present) {
         skipped = known;
+        isAhead = !known.isAt(present);
     }
 
     boolean isEmpty() {
@@ -70,20 +73,48 @@ final class Mailbox {
 
     void post(Commit commit, NavigableMap<String, KeyChange> changes, NamespaceView after) {
         List<KeyChange> matching = selection.of(changes);
-        if (matching.isEmpty() || isSkipped(after)) {
+        if (missesCandidates(after)) {
+            beginAnew(after);
+        } else if (matching.isEmpty() || isSkipped(after)) {
             passBy(after);
-        } else if (newest != null || queue.size() >= max) {
-            bridge(after);
         } else {
-            queue.add(new Waiting(event(after.namespace(), commit, matching), after));
+            add(new Waiting(event(after.namespace(), commit, matching), after));
         }
     }
 
+    /** Candidates came or went for those keys. The listener hears the difference, in its turn among the commits. */
+    void postCandidates(Set<String> keys, NamespaceView after) {
+        if (missesCandidates(after)) {
+            beginAnew(after);
+        } else if (!selection.matchesAny(keys) || isAhead && isSkipped(after)) {
+            passBy(after);
+        } else {
+            add(new Waiting(null, after));
+        }
+    }
+
+    private void add(Waiting waiting) {
+        if (newest != null || queue.size() >= max) {
+            bridge(waiting.after());
+        } else {
+            queue.add(waiting);
+        }
+    }
+
+    private boolean missesCandidates(NamespaceView after) {
+        return isAhead && skipped != null && skipped.missesCandidatesOf(after);
+    }
+
+    /** What the listener knows was never here to compare with. */
+    private void beginAnew(NamespaceView after) {
+        opening = new Opening(WatchEvent.Kind.DIFFERENCE, after);
+        heard = DeliveredState.of(after);
+        skipped = null;
+    }
+
     void jump(NamespaceView before, NamespaceView after) {
-        if (leapsOverKnown(before, after)) {
-            opening = new Opening(WatchEvent.Kind.DIFFERENCE, after); // what is known was never here to compare with
-            heard = DeliveredState.of(after);
-            skipped = null;
+        if (leapsOverKnown(before, after) || missesCandidates(after)) {
+            beginAnew(after);
         } else if (isSkipped(after)) {
             passBy(after);
         } else {
@@ -123,8 +154,10 @@ final class Mailbox {
         if (waiting == null) {
             return null;
         }
+        DeliveredState from = heard;
         heard = DeliveredState.of(waiting.after());
-        return () -> Optional.of(waiting.event());
+        return () -> Optional.ofNullable(waiting.event())
+                .or(() -> DifferenceEvents.between(selection, from, waiting.after()));
     }
 
     private Supplier<Optional<WatchEvent>> takeOpening(Opening first) {
@@ -180,5 +213,6 @@ final class Mailbox {
 
     private record Opening(WatchEvent.Kind kind, NamespaceView present) {}
 
-    private record Waiting(WatchEvent event, NamespaceView after) {}
+    /** @param event null for the difference to what was heard before */
+    private record Waiting(@Nullable WatchEvent event, NamespaceView after) {}
 }

@@ -6,12 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** Which keys of a namespace are watched. Immutable. */
 public sealed interface Selection {
 
     boolean matches(String key);
+
+    default boolean matchesAny(Set<String> keys) {
+        return keys.stream().anyMatch(this::matches);
+    }
 
     /** Returns those of the entries whose keys match, in order. */
     <V> List<V> of(NavigableMap<String, V> entries);
@@ -20,6 +25,11 @@ public sealed interface Selection {
     void forEach(Namespace values, BiConsumer<String, VersionedValue> action);
 
     record Key(String key) implements Selection {
+        @Override
+        public boolean matchesAny(Set<String> keys) {
+            return keys.contains(key);
+        }
+
         @Override
         public boolean matches(String other) {
             return key.equals(other);

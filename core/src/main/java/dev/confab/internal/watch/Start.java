@@ -27,6 +27,11 @@ public sealed interface Start {
             return epoch == view.epoch() && revision == view.revision();
         }
 
+        /** Whether the view has come this far, and candidates may have come or gone since: commits do not tell that. */
+        boolean missesCandidatesOf(NamespaceView view) {
+            return epoch == view.epoch() && revision <= view.revision() && revision < view.lastRolloutEnd();
+        }
+
         /** Whether who knows this knows that view too. */
         boolean covers(NamespaceView view) {
             return epoch > view.epoch() || epoch == view.epoch() && revision >= view.revision();

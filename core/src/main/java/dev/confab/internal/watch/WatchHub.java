@@ -1,6 +1,7 @@
 package dev.confab.internal.watch;
 
 import dev.confab.internal.concurrent.CallTotals;
+import dev.confab.internal.replica.CandidateFaults;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.LayeredViews;
 import dev.confab.internal.replica.ReadableState;
@@ -9,6 +10,7 @@ import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaObserver;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.model.ClosedException;
 import dev.confab.replica.BoundExceededException;
 import dev.confab.watch.KeyChange;
@@ -31,7 +33,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Brings what the replica applies to the subscriptions of a node. A subscription begins at exactly one state, the one that can
@@ -54,6 +58,7 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     private final Map<Object, Set<WatchSubscription>> bySubject = new HashMap<>();
     private int count;
     private boolean isClosed;
+    private volatile CandidateFaults faults = CandidateFaults.IGNORED;
 
     private WatchHub(
             ReadableState readableState,
@@ -152,18 +157,49 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
             listening.addAll(watching(view));
         }
         return listening.stream()
-                .filter(each -> each.matches(key))
+                .filter(each -> each.selection().matches(key))
                 .flatMap(each -> each.told().stream())
                 .toList();
     }
 
     /** Calls the action for each listener, with a future that completes when that was told of all up to that revision. */
     public void toldUpTo(long revision, BiConsumer<Object, CompletableFuture<Void>> action) {
-        List<WatchSubscription> all = new ArrayList<>();
+        all().forEach(each -> action.accept(each, each.toldUpTo(revision)));
+    }
+
+    /** Whether all listeners were told of all up to that revision, and have returned. */
+    public boolean hasTold(long revision) {
+        return all().stream().allMatch(each -> each.wasTold(revision));
+    }
+
+    /** What is listened to in that namespace, also through layers. */
+    public Set<Selection> selections(String namespace) {
+        return all().stream()
+                .filter(each -> each.namespaces().contains(namespace))
+                .map(WatchSubscription::selection)
+                .collect(Collectors.toSet());
+    }
+
+    private List<WatchSubscription> all() {
         synchronized (lock) {
-            bySubject.values().forEach(all::addAll);
+            return bySubject.values().stream().flatMap(Set::stream).toList();
         }
-        all.forEach(each -> action.accept(each, each.toldUpTo(revision)));
+    }
+
+    /** Reports listeners that throw on a candidate from now on. */
+    public void reportTo(CandidateFaults newFaults) {
+        faults = newFaults;
+    }
+
+    void onListenerFailed(WatchSubscription subscription, WatchEvent event, Throwable cause) {
+        for (Candidates candidates : Candidates.forNode(readableState.state().candidates())) {
+            if (event.changes().stream()
+                    .anyMatch(change -> candidates.has(subscription.namespaces(), change.key(), change.newValue()))) {
+                faults.report(
+                        candidates.rollout(),
+                        subscription + " threw " + cause.getClass().getName());
+            }
+        }
     }
 
     /** How long listeners took. */
@@ -181,34 +217,55 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     @Override
     public void onApplied(State before, Commit commit, State after) {
         CommitChanges changes = CommitChanges.of(before, commit);
-        List<WatchSubscription> due = new ArrayList<>();
-        synchronized (lock) {
-            for (String namespace : changes.namespaces()) {
-                Collection<WatchSubscription> watching = watching(namespace);
-                if (!watching.isEmpty()) {
-                    NamespaceView view = NamespaceView.of(after, namespace);
-                    NavigableMap<String, KeyChange> changed = changes.in(namespace);
-                    watching.stream()
-                            .filter(each -> each.post(commit, changed, view))
-                            .forEach(due::add);
-                }
-            }
+        List<Candidates> ended = Candidates.forNode(Candidates.changed(before, after));
+        for (String namespace : changes.namespaces()) {
+            post(namespace, () -> {
+                NamespaceView view = NamespaceView.of(after, namespace);
+                NavigableMap<String, KeyChange> changed = changes.in(namespace);
+                Set<String> overlaid = Candidates.keys(ended, List.of(namespace));
+                return each -> each.selection().matchesAny(overlaid)
+                        ? each.postCandidates(overlaid, view)
+                        : each.post(commit, changed, view);
+            });
         }
-        due.forEach(WatchSubscription::dispatch);
     }
 
     @Override
     public void onApplied(LayeredView view, Commit commit, LayeredView.Step step) {
-        List<WatchSubscription> due = new ArrayList<>();
+        post(view, () -> {
+            NamespaceView after = NamespaceView.of(view, step.after());
+            NavigableMap<String, KeyChange> changed = CommitChanges.of(step);
+            return each -> each.post(commit, changed, after);
+        });
+    }
+
+    @Override
+    public void onCandidates(State before, State after) {
+        for (Candidates candidates : Candidates.forNode(Candidates.changed(before, after))) {
+            candidates
+                    .namespaces()
+                    .forEach(name ->
+                            postCandidates(name, candidates.valuesIn(name).keySet(), NamespaceView.of(after, name)));
+        }
+    }
+
+    @Override
+    public void onCandidates(LayeredView view, LayeredView.Step step) {
+        postCandidates(view, step.keys(), NamespaceView.of(view, step.after()));
+    }
+
+    private void postCandidates(Object subject, Set<String> keys, NamespaceView after) {
+        post(subject, () -> each -> each.postCandidates(keys, after));
+    }
+
+    /** @param posting asked only if somebody listens; what it gives posts to one subscription, and returns whether that is due */
+    private void post(Object subject, Supplier<Predicate<WatchSubscription>> posting) {
+        List<WatchSubscription> due;
         synchronized (lock) {
-            Collection<WatchSubscription> watching = watching(view);
-            if (!watching.isEmpty()) {
-                NamespaceView after = NamespaceView.of(view, step.after());
-                NavigableMap<String, KeyChange> changed = CommitChanges.of(step);
-                watching.stream()
-                        .filter(each -> each.post(commit, changed, after))
-                        .forEach(due::add);
-            }
+            Collection<WatchSubscription> watching = watching(subject);
+            due = watching.isEmpty()
+                    ? List.of()
+                    : watching.stream().filter(posting.get()).toList();
         }
         due.forEach(WatchSubscription::dispatch);
     }
@@ -305,8 +362,12 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     }
 
     private void resume(Mailbox mailbox, Start.After after, NamespaceView view, boolean isReplayed) {
+        if (after.missesCandidatesOf(view)) {
+            mailbox.openWith(WatchEvent.Kind.DIFFERENCE, view);
+            return;
+        }
         if (after.covers(view)) {
-            mailbox.skipTo(after);
+            mailbox.skipTo(after, view);
             return;
         }
         Optional<List<RecentCommit>> missed = isReplayed && after.epoch() == view.epoch()

@@ -1,6 +1,7 @@
 package dev.confab.internal.watch;
 
 import dev.confab.internal.concurrent.CallTotals;
+import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.state.Commit;
 import dev.confab.watch.KeyChange;
 import dev.confab.watch.Listener;
@@ -12,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ final class WatchSubscription implements Subscription {
     private final Executor shared;
     private final LongSupplier nanoTime;
     private final CallTotals calls;
-    private final Consumer<WatchSubscription> onClose;
+    private final WatchHub hub;
     private @Nullable Mailbox mailbox; // null once closed: a handle that is kept keeps no values alive
     private volatile @Nullable Told told;
     private final List<Waiter> waiters = new ArrayList<>();
@@ -56,7 +57,7 @@ final class WatchSubscription implements Subscription {
         this.shared = hub.executor();
         this.nanoTime = hub.nanoTime();
         this.calls = hub.listenerCalls();
-        this.onClose = hub::remove;
+        this.hub = hub;
         this.subject = subject;
         this.namespace = subject.toString();
         this.request = request;
@@ -69,8 +70,23 @@ final class WatchSubscription implements Subscription {
         return subject;
     }
 
-    boolean matches(String key) {
-        return request.selection().matches(key);
+    /** The namespace, or those of the layers. */
+    List<String> namespaces() {
+        return subject instanceof LayeredView view ? view.layers().namespaces() : List.of(namespace);
+    }
+
+    Selection selection() {
+        return request.selection();
+    }
+
+    /** Whether the listener was told of all up to that revision, candidates included, and has returned. */
+    synchronized boolean wasTold(long revision) {
+        Told last = told;
+        return isIdle() || last != null && last.revision() > revision;
+    }
+
+    private boolean isIdle() {
+        return !isScheduled && (mailbox == null || mailbox.isEmpty());
     }
 
     /** What the listener was told last; absent where it was told nothing yet. */
@@ -82,7 +98,7 @@ final class WatchSubscription implements Subscription {
     synchronized CompletableFuture<Void> toldUpTo(long revision) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         waiters.add(new Waiter(revision, done));
-        if (!isScheduled && (mailbox == null || mailbox.isEmpty())) {
+        if (isIdle()) {
             release(Long.MAX_VALUE);
         }
         return done;
@@ -95,7 +111,7 @@ final class WatchSubscription implements Subscription {
         due.forEach(waiter -> waiter.done().complete(null));
     }
 
-    /** Returns whether {@link #dispatch} must be called; so do the two below. */
+    /** Returns whether {@link #dispatch} must be called; so do the three below. */
     synchronized boolean open() {
         return schedule();
     }
@@ -103,6 +119,13 @@ final class WatchSubscription implements Subscription {
     synchronized boolean post(Commit commit, NavigableMap<String, KeyChange> changes, NamespaceView after) {
         if (mailbox != null) {
             mailbox.post(commit, changes, after);
+        }
+        return schedule();
+    }
+
+    synchronized boolean postCandidates(Set<String> keys, NamespaceView after) {
+        if (mailbox != null) {
+            mailbox.postCandidates(keys, after);
         }
         return schedule();
     }
@@ -126,7 +149,7 @@ final class WatchSubscription implements Subscription {
             mailbox = null;
             release(Long.MAX_VALUE);
         }
-        onClose.accept(this);
+        hub.remove(this);
     }
 
     private boolean schedule() {
@@ -175,7 +198,9 @@ final class WatchSubscription implements Subscription {
         Supplier<Optional<WatchEvent>> next = mailbox == null ? null : mailbox.take();
         isScheduled = next != null;
         Told last = told;
-        release(next == null ? Long.MAX_VALUE : last == null ? -1 : last.revision());
+        // Candidates may follow at the revision that was told last.
+        boolean isSame = last != null && mailbox != null && mailbox.heard().revision() == last.revision();
+        release(next == null ? Long.MAX_VALUE : last == null ? -1 : last.revision() - (isSame ? 1 : 0));
         return next;
     }
 
@@ -188,6 +213,9 @@ final class WatchSubscription implements Subscription {
             }
         } catch (Throwable e) { // whatever it throws, it stays subscribed and its thread lives on
             calls.failed();
+            if (event != null) {
+                hub.onListenerFailed(this, event, e);
+            }
             log.error(
                     "[{}] a listener of {} ({}) failed at revision={} keys={}; it stays subscribed",
                     node,

@@ -2,6 +2,7 @@ package dev.confab.internal.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.gossip.wire.PeerId;
@@ -36,6 +37,11 @@ class LayeredViewTest {
     LayeredViewTest() {
         replica.observe(views);
         views.observe(new LayeredViews.Observer() {
+            @Override
+            public void onCandidates(LayeredView view, LayeredView.Step step) {
+                onJumped(view, step);
+            }
+
             @Override
             public void onApplied(LayeredView view, Commit commit, LayeredView.Step step) {
                 steps.add(step);
@@ -185,6 +191,11 @@ class LayeredViewTest {
         List<LayeredView> all = List.of(views.of(Layers.of("prod")), views.of(new Layers(Map.of(), PATH)));
         List<State> shown = new ArrayList<>();
         views.observe(new LayeredViews.Observer() {
+            @Override
+            public void onCandidates(LayeredView view, LayeredView.Step step) {
+                onJumped(view, step);
+            }
+
             @Override
             public void onApplied(LayeredView view, Commit commit, LayeredView.Step step) {
                 all.forEach(one -> shown.add(one.present().state()));

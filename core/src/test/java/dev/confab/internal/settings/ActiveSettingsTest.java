@@ -12,7 +12,6 @@ import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaLimits;
 import dev.confab.internal.state.Operation;
 import dev.confab.settings.Decoder;
-import dev.confab.settings.Reading;
 import dev.confab.settings.Setting;
 import dev.confab.settings.ValueType;
 import dev.confab.testing.CommitHistory;
@@ -219,7 +218,7 @@ final class ActiveSettingsTest {
         }
     }
 
-    private static <T> Reading<T> present(Setting<T> setting) {
+    private static <T> SettingValue<T> present(Setting<T> setting) {
         return SettingAccess.SETTING.get().present(setting);
     }
 }

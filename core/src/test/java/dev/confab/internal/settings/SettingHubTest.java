@@ -415,6 +415,11 @@ class SettingHubTest {
         List<Integer> found = new ArrayList<>();
         views.observe(new LayeredViews.Observer() {
             @Override
+            public void onCandidates(LayeredView view, LayeredView.Step step) {
+                onJumped(view, step);
+            }
+
+            @Override
             public void onApplied(LayeredView view, Commit commit, LayeredView.Step step) {
                 found.addAll(List.of(one.get(), last.get()));
             }

@@ -1,0 +1,76 @@
+package dev.confab.internal.settings;
+
+import dev.confab.internal.state.Change;
+import dev.confab.internal.state.KeyGroups;
+import dev.confab.settings.Rejection;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Which keys the settings of a node read, and which of them they reject. Thread-safe; costs time in proportion to the settings. */
+public final class SettingUsage {
+
+    private final BindingIndex index;
+    private final Rejections rejections;
+
+    SettingUsage(BindingIndex index, Rejections rejections) {
+        this.index = index;
+        this.rejections = rejections;
+    }
+
+    /** Whether a change of one of those keys concerns a setting. */
+    public boolean readsAny(String namespace, Collection<String> keys) {
+        return concerned(namespace, keys).findAny().isPresent();
+    }
+
+    /** The keys that settings over that namespace look for or have read, in {@linkplain KeyGroups#uniform uniform} form. */
+    public Set<String> keys(String namespace) {
+        return index.reading(namespace).stream()
+                .flatMap(binding -> Stream.concat(
+                        binding.handle().asked().keys().stream(),
+                        binding.keysRead().stream().map(KeyGroups::uniform)))
+                .collect(Collectors.toSet());
+    }
+
+    /** The keys that settings over that namespace look for, and find in no layer. */
+    public Set<String> missing(String namespace) {
+        return index.reading(namespace).stream().flatMap(SettingUsage::missing).collect(Collectors.toSet());
+    }
+
+    private static Stream<String> missing(Binding<?> binding) {
+        EffectiveTexts texts = new EffectiveTexts(binding.view().present());
+        String name = binding.recipe().name();
+        return binding.handle().asked().keys().stream()
+                .map(key -> key.equals(KeyGroups.uniform(name)) ? name : key)
+                .filter(key ->
+                        texts.spellings(key).isEmpty() && texts.below(key).isEmpty());
+    }
+
+    /**
+     * The first value of that revision that a setting rejects.
+     *
+     * @param changes those of the revision, for what has no revision of its own: a removal, or a record that is rejected as a whole
+     */
+    public Optional<Rejection> rejected(long revision, List<Change> changes) {
+        Set<Binding<?>> concerned = new HashSet<>();
+        changes.stream()
+                .collect(Collectors.groupingBy(Change::namespace, Collectors.mapping(Change::key, Collectors.toList())))
+                .forEach((namespace, keys) -> concerned(namespace, keys).forEach(concerned::add));
+        return rejections.first((updater, rejection) -> rejection.revision() == revision
+                || concerned.contains(updater.binding())
+                        && updater.binding().view().present().value(rejection.key()) == null);
+    }
+
+    private Stream<Binding<?>> concerned(String namespace, Collection<String> keys) {
+        NavigableSet<String> uniform =
+                keys.stream().map(KeyGroups::uniform).collect(Collectors.toCollection(TreeSet::new));
+        return index.reading(namespace).stream()
+                .filter(binding -> binding.handle().asked().includesAny(uniform));
+    }
+}

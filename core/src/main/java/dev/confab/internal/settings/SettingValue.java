@@ -1,0 +1,99 @@
+package dev.confab.internal.settings;
+
+import dev.confab.internal.state.rollout.Candidates;
+import dev.confab.internal.state.rollout.RequestFilter;
+import dev.confab.settings.Origin;
+import dev.confab.settings.Reading;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/**
+ * All that a setting shows at one moment: its value, and what requests in rollouts get instead. Each combination of these rollouts has
+ * a <i>variant</i>: bit {@code i} of its number says that the request is in rollout {@code i}, so variant 0 is the value itself. Immutable.
+ */
+public final class SettingValue<T> {
+
+    private static final RequestFilter[] NO_FILTERS = {};
+    private static final Object[] NO_VARIANTS = {};
+
+    private final T value;
+    private final Origin origin;
+    private final List<Candidates> forNode;
+    private final List<Candidates> forRequests;
+    private final RequestFilter[] filters;
+    private final Object[] variants;
+
+    private SettingValue(
+            Reading<T> reading, List<Candidates> forNode, List<Candidates> forRequests, Object[] variants) {
+        this.value = reading.value();
+        this.origin = reading.origin();
+        this.forNode = forNode;
+        this.forRequests = forRequests;
+        this.filters = forRequests.isEmpty()
+                ? NO_FILTERS
+                : forRequests.stream().map(Candidates::filter).toArray(RequestFilter[]::new);
+        this.variants = variants;
+    }
+
+    /** A value that no rollout concerns. */
+    public static <T> SettingValue<T> of(Reading<T> reading) {
+        return of(reading, List.of());
+    }
+
+    /** A value that was made with those candidates. */
+    static <T> SettingValue<T> of(Reading<T> reading, List<Candidates> forNode) {
+        return new SettingValue<>(reading, forNode, List.of(), NO_VARIANTS);
+    }
+
+    /** Returns this value with variants for those rollouts. If the function has none for a number, such requests get this value. */
+    SettingValue<T> withVariants(List<Candidates> rollouts, IntFunction<Optional<T>> variant) {
+        Object[] all = rollouts.isEmpty() ? NO_VARIANTS : new Object[1 << rollouts.size()];
+        Arrays.setAll(all, number -> number == 0 ? value : variant.apply(number).orElse(value));
+        return new SettingValue<>(reading(), forNode, rollouts, all);
+    }
+
+    public T value() {
+        return value;
+    }
+
+    /** The value for the subject with these hashes. */
+    public T valueFor(long idHash, long[] labelHashes) {
+        if (filters == NO_FILTERS) {
+            return value;
+        }
+        int number = filters[0].admit(idHash, labelHashes);
+        for (int i = 1; i < filters.length; i++) {
+            number |= filters[i].admit(idHash, labelHashes) << i;
+        }
+        return variant(number);
+    }
+
+    @SuppressWarnings("unchecked") // withVariants puts in nothing else
+    T variant(int number) {
+        return (T) variants[number];
+    }
+
+    public Reading<T> reading() {
+        return new Reading<>(value, origin);
+    }
+
+    public Origin origin() {
+        return origin;
+    }
+
+    /** The candidates with which the value was made. */
+    List<Candidates> forNode() {
+        return forNode;
+    }
+
+    /** The candidates with which the variants were made. */
+    List<Candidates> forRequests() {
+        return forRequests;
+    }
+
+    boolean hasCandidates() {
+        return !forNode.isEmpty() || !forRequests.isEmpty();
+    }
+}
