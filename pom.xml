@@ -554,8 +554,12 @@
                   <includes>
                     <include>dev/confab/cli/**</include>
                     <include>dev/confab/internal/access/**</include>
+                    <include>dev/confab/internal/rollout/**</include>
+                    <include>dev/confab/internal/state/rollout/**</include>
                     <include>dev/confab/internal/statuspage/**</include>
+                    <include>dev/confab/internal/usage/**</include>
                     <include>dev/confab/metrics/**</include>
+                    <include>dev/confab/rollout/**</include>
                     <include>dev/confab/spring/**</include>
                   </includes>
                   <testIncludes>

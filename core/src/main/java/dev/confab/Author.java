@@ -43,6 +43,16 @@ public final class Author {
         return new Rollback(node, WriteContext.of(node, writeDeadline).as(name));
     }
 
+    /** As {@link Confab#rollout()}, for this author. */
+    public Rollout rollout() {
+        return new Rollout(WriteContext.of(node, writeDeadline).as(name));
+    }
+
+    /** As {@link Confab#rollout(String)}, for this author. */
+    public RolloutControl rollout(String id) {
+        return new RolloutControl(WriteContext.of(node, writeDeadline).as(name), id);
+    }
+
     /** As {@link Confab#schema}, for this author. */
     public ConfigSchema schema(String namespace) {
         return ConfigSchema.of(node, namespace, writeDeadline).as(name);

@@ -28,6 +28,10 @@ import dev.confab.model.NoQuorumException;
 import dev.confab.model.Outcome;
 import dev.confab.model.Pending;
 import dev.confab.model.Token;
+import dev.confab.rollout.Adoption;
+import dev.confab.rollout.HealthCheck;
+import dev.confab.rollout.RolloutStatus;
+import dev.confab.rollout.Usage;
 import dev.confab.runtime.Connection;
 import dev.confab.runtime.ConnectionListener;
 import dev.confab.runtime.PeerListener;
@@ -208,6 +212,55 @@ public final class Confab implements AutoCloseable {
     /** Begins a rollback of namespaces, or of some keys of them, to what they were. */
     public Rollback rollback() {
         return new Rollback(node, WriteContext.of(node, writeDeadline));
+    }
+
+    /** Begins a change that a few nodes or requests get first. */
+    public Rollout rollout() {
+        return new Rollout(WriteContext.of(node, writeDeadline));
+    }
+
+    /** Returns the rollout of that id, to look at it, pause it, promote or abort it. */
+    public RolloutControl rollout(String id) {
+        return new RolloutControl(WriteContext.of(node, writeDeadline), id);
+    }
+
+    /** The open rollouts, then the last hundred ended ones, each with the latest change first. Asks nobody. */
+    public List<RolloutStatus> rollouts() {
+        return node.rollouts().statuses().latest(Integer.MAX_VALUE);
+    }
+
+    /**
+     * Runs that check once a second while this node has candidates of a rollout, on a thread for listeners. If it fails once, these rollouts
+     * are aborted.
+     *
+     * @throws dev.confab.replica.BoundExceededException if there are a hundred checks already
+     */
+    public Subscription check(String name, HealthCheck check) {
+        return node.rollouts().check(name, check);
+    }
+
+    /**
+     * Waits until a share of the living nodes has applied a revision: their settings show it, and their listeners have returned.
+     *
+     * @param share more than 0, at most 1
+     * @return a future of who applied it, who rejects it and who is silent. It also completes if all have answered for good or the time is
+     *     over: see {@link Adoption#isReached}
+     */
+    public CompletableFuture<Adoption> awaitApplied(long revision, double share, Duration atMost) {
+        if (revision < 1) {
+            throw new IllegalArgumentException("a revision must be >= 1, was " + revision);
+        }
+        if (!(share > 0 && share <= 1)) {
+            throw new IllegalArgumentException("a share must be > 0 and at most 1, like 0.99, was " + share);
+        }
+        Writes.requireWait(atMost);
+        return node.calls().answer(() -> node.surveys().awaitApplied(revision, share, atMost));
+    }
+
+    /** Asks all nodes on which keys of that namespace they have settings or listeners. */
+    public CompletableFuture<Usage> usage(String namespace) {
+        ConfigView.requireNamespace(namespace);
+        return node.calls().answer(() -> node.surveys().usage(namespace));
     }
 
     /**

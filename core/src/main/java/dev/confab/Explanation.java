@@ -7,6 +7,7 @@ import dev.confab.internal.replica.Layers;
 import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.state.Commit;
 import dev.confab.model.VersionedValue;
+import dev.confab.rollout.RolloutStatus;
 import dev.confab.settings.Rejection;
 import dev.confab.watch.Told;
 import java.time.Instant;
@@ -23,9 +24,16 @@ import java.util.Optional;
  * @param layers what each layer that has the key holds, the highest first
  * @param told what the listeners on that key, and those of settings that it decides on, were told last
  * @param rejections the settings that do not take the present value of the key, and why
+ * @param rollouts the open ones that have a candidate for the key. If this node shows it, it is {@code effective}, with version 0; {@code
+ *     layers} has the stable values
  */
 public record Explanation(
-        String key, Optional<Held> effective, List<Held> layers, List<Told> told, List<Rejection> rejections) {
+        String key,
+        Optional<Held> effective,
+        List<Held> layers,
+        List<Told> told,
+        List<Rejection> rejections,
+        List<RolloutStatus> rollouts) {
 
     /**
      * What one layer holds. Immutable.
@@ -62,13 +70,20 @@ public record Explanation(
         layers = List.copyOf(layers);
         told = List.copyOf(told);
         rejections = List.copyOf(rejections);
+        rollouts = List.copyOf(rollouts);
+    }
+
+    /** One without rollouts. */
+    public Explanation(
+            String key, Optional<Held> effective, List<Held> layers, List<Told> told, List<Rejection> rejections) {
+        this(key, effective, layers, told, rejections, List.of());
     }
 
     static Explanation of(Node node, Layers layers, String key) {
         LayeredView view = node.reads().views().of(layers);
         LayeredValues present = view.present();
         List<Held> held = new ArrayList<>();
-        present.forEachLayer(key, (layer, value) -> held.add(held(node, layer, value)));
+        present.stable().forEachLayer(key, (layer, value) -> held.add(held(node, layer, value)));
         Optional<Held> effective = Optional.ofNullable(present.counting(key))
                 .map(counting -> held(
                         node,
@@ -78,7 +93,9 @@ public record Explanation(
                 new ArrayList<>(node.reads().watches().told(layers.namespaces().get(0), view, key));
         told.addAll(node.reads().settings().told(view, key));
         List<Rejection> rejections = node.reads().settings().rejected(view, key);
-        return new Explanation(key, effective, held, told, rejections);
+        List<RolloutStatus> rollouts =
+                node.rollouts().statuses().ofKey(present.state().stable(), layers.namespaces(), key);
+        return new Explanation(key, effective, held, told, rejections, rollouts);
     }
 
     private static Held held(Node node, String namespace, VersionedValue value) {
@@ -95,12 +112,14 @@ public record Explanation(
         return new Written(commit.author(), commit.reason(), commit.time(), recent.arrived());
     }
 
-    /** Layers, listeners and rejections, a line each, without values. */
+    /** Layers, rollouts, listeners and rejections, a line each, without values. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(key);
         text.append(layers.isEmpty() ? "\n  has no value in any layer" : "");
         layers.forEach(held -> text.append("\n  ").append(held));
+        rollouts.forEach(one ->
+                text.append("\n  has a candidate in ").append(one).append("; ").append(one.here()));
         told.forEach(one -> text.append("\n  told ").append(one));
         rejections.forEach(one -> text.append("\n  ").append(one));
         return text.toString();

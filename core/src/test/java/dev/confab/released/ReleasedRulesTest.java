@@ -37,11 +37,11 @@ final class ReleasedRulesTest {
             CompletableFuture.allOf(confab.upgradeRules(), confab.upgradeRules())
                     .join();
 
-            assertThat(confab.status().rules()).isEqualTo(2);
+            assertThat(confab.status().rules()).isEqualTo(3);
             confab.changeLimit(Limit.VALUE_BYTES, 5).join();
         }
         try (Confab again = Confab.start(options).awaitReady(TestCluster.PATIENCE)) {
-            assertThat(again.status().rules()).isEqualTo(2);
+            assertThat(again.status().rules()).isEqualTo(3);
             assertThatThrownBy(() -> again.map("free").put("a", "123456").join())
                     .hasMessageContaining("the value of a");
         }
@@ -73,7 +73,7 @@ final class ReleasedRulesTest {
 
                     assertThat(List.of(one, two, again))
                             .allSatisfy(
-                                    node -> assertThat(node.status().rules()).isEqualTo(2));
+                                    node -> assertThat(node.status().rules()).isEqualTo(3));
                 }
             }
         }

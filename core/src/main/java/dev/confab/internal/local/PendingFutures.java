@@ -10,39 +10,44 @@ import org.jspecify.annotations.Nullable;
 /** What callers wait for while others see to it. When the node closes they hear of that, for nobody may see to it any more. Thread-safe. */
 public final class PendingFutures {
 
-    private final Set<CompletableFuture<Void>> open = ConcurrentHashMap.newKeySet();
+    private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
     /** Returns a future for the caller, which completes as that one does. */
-    public CompletableFuture<Void> of(CompletableFuture<Void> work) {
-        CompletableFuture<Void> told = new CompletableFuture<>();
+    public <T> CompletableFuture<T> of(CompletableFuture<T> work) {
+        CompletableFuture<T> told = new CompletableFuture<>();
         open.add(told);
-        work.whenComplete((done, failure) -> finish(told, failure));
+        work.whenComplete((result, failure) -> finish(told, result, failure));
         if (isClosed) { // asked again, for it may have come after close() looked
-            finish(told, closed());
+            finish(told, null, closed());
         }
         return told;
+    }
+
+    /** How many are awaited. */
+    public int size() {
+        return open.size();
     }
 
     /** Fails what is still awaited, and what is asked for later. Idempotent. */
     public void close() {
         isClosed = true;
-        open.forEach(told -> finish(told, closed()));
+        open.forEach(told -> finish(told, null, closed()));
     }
 
     private static ClosedException closed() {
-        return new ClosedException("this node was closed meanwhile; the change may still happen");
+        return new ClosedException("this node was closed meanwhile; a change may still happen");
     }
 
-    private void finish(CompletableFuture<Void> told, @Nullable Throwable failure) {
+    private <T> void finish(CompletableFuture<T> told, @Nullable T result, @Nullable Throwable failure) {
         if (open.remove(told)) {
-            tell(told, failure);
+            tell(told, result, failure);
         }
     }
 
-    private static void tell(CompletableFuture<Void> told, @Nullable Throwable failure) {
+    private static <T> void tell(CompletableFuture<T> told, @Nullable T result, @Nullable Throwable failure) {
         if (failure == null) {
-            told.complete(null);
+            told.complete(result);
         } else {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : null;
             told.completeExceptionally(cause == null ? failure : cause);

@@ -8,7 +8,6 @@ import dev.confab.internal.replica.Replica;
 import dev.confab.internal.settings.SettingHub;
 import dev.confab.internal.state.State;
 import dev.confab.internal.watch.WatchHub;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
@@ -72,10 +71,9 @@ public final class ReadPath implements Steppable {
         return watches;
     }
 
-    /** What a write waits for when the replica has reached its decision. On the loop. */
-    public CompletableFuture<Void> allShown(long revision) {
+    /** The replica has a configuration of its own. On the loop. */
+    public void liftBundle() {
         local.liftBundle();
-        return settings.shown(revision);
     }
 
     /** Calls the action for each listener, with a future that completes when that was told of all up to that revision. */
@@ -87,12 +85,6 @@ public final class ReadPath implements Steppable {
     /** Whether settings show all up to that revision, and all listeners were told and have returned. On the loop. */
     public boolean hasTold(long revision) {
         return settings.hasTold(revision) && watches.hasTold(revision);
-    }
-
-    /** Whether there is a setting or listener on one of those keys. */
-    public boolean readsAny(String namespace, Set<String> keys) {
-        return watches.selections(namespace).stream().anyMatch(selection -> selection.matchesAny(keys))
-                || settings.usage().readsAny(namespace, keys);
     }
 
     /** On the loop. */

@@ -5,6 +5,7 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.Steppable;
+import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.Transport;
@@ -31,6 +32,9 @@ import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.raft.RejectedRequest;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.replica.Replica;
+import dev.confab.internal.rollout.NodeAudience;
+import dev.confab.internal.rollout.NodeRollouts;
+import dev.confab.internal.rollout.RolloutDriver;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.voters.NodeContext;
@@ -101,6 +105,8 @@ public final class Node implements AutoCloseable {
     private final TokenBarrier tokens;
     private final NodeHealth nodeHealth;
     private final LeaderChanges leaderChanges;
+    private final NodeRollouts rollouts;
+    private final Surveys surveys;
     private final List<Steppable> parts;
     private volatile @Nullable DiscoveryPoller discoveryPoller;
     private boolean isClosed;
@@ -144,9 +150,6 @@ public final class Node implements AutoCloseable {
         LeaderRoute route = new LeaderRoute(name, transport, gossip::addressOf, this::peerIds);
         this.commandSender = new CommandSender(route, random.nextLong(), this::head, System::nanoTime, this::depart);
         CatchUp catchUp = new CatchUp.ByGossip(gossip, route, replica);
-        this.writer = new Writer(commandSender, replica, catchUp, threads, System::nanoTime, reads::allShown);
-        this.checkedWrites = new CheckedWrites(writer, replica, new NodeChecks(), threads.checks(), System::nanoTime);
-        this.tokens = new TokenBarrier(replica, catchUp, threads, reads::allShown);
         NodeContext context = new NodeContext(
                 options,
                 clock,
@@ -159,10 +162,21 @@ public final class Node implements AutoCloseable {
                 peerProgress,
                 readiness,
                 !isObserver);
+        Survey survey = new Survey(name, transport, threads.loop(), System::nanoTime);
+        this.rollouts = new NodeRollouts(context, reads, survey, System::nanoTime);
+        this.surveys = new Surveys(context, reads, survey, rollouts);
+        this.writer = new Writer(commandSender, replica, catchUp, threads, System::nanoTime, rollouts::allShown);
+        this.checkedWrites = new CheckedWrites(writer, replica, new NodeChecks(), threads.checks(), System::nanoTime);
+        this.tokens = new TokenBarrier(replica, catchUp, threads, rollouts::allShown);
         VoterChangeNotifier voterChangeNotifier = new VoterChangeNotifier(name, peerWatches, gossip::addressOf);
         this.voterLifecycle = new VoterLifecycle(context, commitPublisher, voterChangeNotifier);
         this.nodeHealth = new NodeHealth(options, local, gossip, voterLifecycle, readiness, connection, contacts);
-        this.voterProtocol = new VoterProtocol(context, voterLifecycle, System::nanoTime);
+        this.voterProtocol = new VoterProtocol(
+                context,
+                voterLifecycle,
+                () -> NodeAudience.withCandidates(
+                        replica.state(), gossip.members().values()),
+                System::nanoTime);
         RulesUpgrade rulesUpgrade = new RulesUpgrade(context, voterLifecycle, voterProtocol, random);
         this.cluster = new ClusterView(gossip, route, voterLifecycle, peerWatches, peerProgress);
         TickProposer tickProposer =
@@ -177,8 +191,19 @@ public final class Node implements AutoCloseable {
                 compactor,
                 voterLifecycle::ledger);
         this.leaderChanges = new LeaderChanges(route::leader);
-        this.parts =
-                List.of(gossip, nodeHealth, leaderChanges, reads, voterLifecycle, voterProtocol, duties, commandSender);
+        RolloutDriver rolloutDriver = new RolloutDriver(context, voterProtocol, survey, random, System::nanoTime);
+        this.parts = List.of(
+                gossip,
+                nodeHealth,
+                leaderChanges,
+                reads,
+                voterLifecycle,
+                voterProtocol,
+                duties,
+                rollouts,
+                rolloutDriver,
+                survey,
+                commandSender);
         this.voterAdmin = new VoterAdmin(name.name(), writer, voterProtocol, rulesUpgrade, new PendingFutures());
         this.listenerWaits = new ListenerWaits(name.name(), writer, reads);
         new InitialSync(
@@ -299,6 +324,15 @@ public final class Node implements AutoCloseable {
         return rejectingNodes;
     }
 
+    public NodeRollouts rollouts() {
+        return rollouts;
+    }
+
+    /** What can be asked of all nodes. */
+    public Surveys surveys() {
+        return surveys;
+    }
+
     /** What this node has of its own. */
     LocalState local() {
         return local;
@@ -331,6 +365,7 @@ public final class Node implements AutoCloseable {
                 .or(voterLifecycle::missingVote)
                 .or(local::failure)
                 .or(threads::blocked)
+                .or(rollouts::problem)
                 .or(nodeHealth::silentSeeds);
     }
 
@@ -416,6 +451,8 @@ public final class Node implements AutoCloseable {
         writer.close();
         tokens.close();
         voterAdmin.close();
+        surveys.close();
+        rollouts.close();
         threads.disk().run(() -> local.leaveDisk(ledgerClosed), Duration.ZERO);
         threads.end(shutdown.untilNanos(Shutdown.Stage.THREADS));
         log.info("[{}] stopped at {}", options.node(), head());

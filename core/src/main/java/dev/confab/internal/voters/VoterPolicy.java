@@ -1,5 +1,6 @@
 package dev.confab.internal.voters;
 
+import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.raft.VoterChange;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
@@ -56,6 +57,7 @@ record VoterPolicy(int target, Duration patience) {
      * @param peers all other nodes that could vote, and all other members of the group
      * @param leaving voters that want to go
      * @param wanted who is to vote because an operator said so
+     * @param inRollouts nodes that get no vote: the value that they try may kill them
      * @param zone the leader's failure zone
      */
     record Situation(
@@ -67,6 +69,7 @@ record VoterPolicy(int target, Duration patience) {
             List<Peer> peers,
             Set<VoterId> leaving,
             Set<VoterId> wanted,
+            Set<PeerId> inRollouts,
             String zone) {
 
         Optional<Peer> peer(VoterId id) {
@@ -128,7 +131,9 @@ record VoterPolicy(int target, Duration patience) {
     }
 
     private Optional<VoterChange> seat(Situation now, VoterId newcomer, List<VoterId> dead) {
-        if (isAway(now, newcomer) || isOneTooSlow(now, newcomer)) {
+        if (isAway(now, newcomer)
+                || isOneTooSlow(now, newcomer)
+                || now.inRollouts().contains(newcomer.node())) {
             return Optional.of(new VoterChange.Remove(newcomer));
         }
         if (!now.caughtUp().contains(newcomer)
@@ -211,6 +216,7 @@ record VoterPolicy(int target, Duration patience) {
         return now.peers().stream()
                 .filter(peer -> peer.isThere() && !now.voters().isMember(peer.id()))
                 .filter(peer -> !now.leaving().contains(peer.id()))
+                .filter(peer -> !now.inRollouts().contains(peer.id().node()))
                 .filter(peer -> wanted.isEmpty() ? peer.isWilling() : wanted.contains(peer.id()));
     }
 

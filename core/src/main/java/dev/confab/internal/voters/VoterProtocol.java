@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -59,7 +60,12 @@ public final class VoterProtocol implements Steppable {
     private final VoterLookup voterLookup;
     private long lastTidyNanos;
 
-    public VoterProtocol(NodeContext context, VoterLifecycle voterLifecycle, LongSupplier nanoTime) {
+    /** @param inRollouts the nodes that have candidates of a rollout */
+    public VoterProtocol(
+            NodeContext context,
+            VoterLifecycle voterLifecycle,
+            Supplier<Set<PeerId>> inRollouts,
+            LongSupplier nanoTime) {
         this.voterLifecycle = voterLifecycle;
         this.gossip = context.gossip();
         this.transport = context.transport();
@@ -78,6 +84,7 @@ public final class VoterProtocol implements Steppable {
                 PeerAvailability.zone(context.options().nodeMetadata()),
                 policy,
                 this::others,
+                inRollouts,
                 this::invite,
                 loop);
         this.voterLookup = new VoterLookup(voterLifecycle.self(), this::peers, this::askVoters, voterLifecycle, loop);
@@ -163,8 +170,13 @@ public final class VoterProtocol implements Steppable {
                         .toList());
     }
 
+    /** Null on a node that is no member of the group. */
+    public @Nullable Ledger ledger() {
+        return voterLifecycle.ledger();
+    }
+
     /** As {@link VoterReconciler#whileVotersStay}. */
-    <T> CompletableFuture<T> whileVotersStay(Ledger own, Supplier<CompletableFuture<T>> action) {
+    public <T> CompletableFuture<T> whileVotersStay(Ledger own, Supplier<CompletableFuture<T>> action) {
         return voterReconciler.whileVotersStay(own, action);
     }
 

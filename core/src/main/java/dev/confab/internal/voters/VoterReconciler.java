@@ -42,6 +42,7 @@ final class VoterReconciler {
     private final String zone;
     private final Supplier<VoterPolicy> policy;
     private final Supplier<List<PeerAvailability.Sight>> sights;
+    private final Supplier<Set<PeerId>> inRollouts;
     private final BiFunction<VoterId, Voters, CompletableFuture<Optional<String>>> invite;
     private final Executor loop;
     private final PendingVoterChanges waiting = new PendingVoterChanges();
@@ -57,6 +58,7 @@ final class VoterReconciler {
     /**
      * @param zone this node's failure zone; empty where it names none
      * @param policy decides, by what is known of the cluster by now
+     * @param inRollouts the nodes that have candidates of a rollout
      * @param invite asks a node to listen to these voters; a future of why it cannot, absent where it does
      * @param loop the node loop, to which the outcomes of steps come back
      */
@@ -65,12 +67,14 @@ final class VoterReconciler {
             String zone,
             Supplier<VoterPolicy> policy,
             Supplier<List<PeerAvailability.Sight>> sights,
+            Supplier<Set<PeerId>> inRollouts,
             BiFunction<VoterId, Voters, CompletableFuture<Optional<String>>> invite,
             Executor loop) {
         this.self = self;
         this.zone = zone;
         this.policy = policy;
         this.sights = sights;
+        this.inRollouts = inRollouts;
         this.invite = invite;
         this.loop = loop;
     }
@@ -139,6 +143,10 @@ final class VoterReconciler {
         if (node.equals(self.node()) || id.filter(voters::isVoting).isPresent()) {
             return CompletableFuture.completedFuture(null);
         }
+        if (inRollouts.get().contains(node)) {
+            return refused("node " + node
+                    + " has the candidates of a rollout, so it gets no vote; promote or abort that first");
+        }
         id.ifPresent(candidateBackoff::forgive);
         return id.map(known -> await(VoterChangeRequest.Kind.PROMOTE, known, nowNanos))
                 .orElseGet(
@@ -157,10 +165,23 @@ final class VoterReconciler {
             return refused("node " + node + " leads, and a leader keeps its vote: let another lead first");
         }
         Optional<VoterId> id = voting(voters, node);
+        if (id.isPresent() && isNeededByRollout(voters, node)) {
+            return refused("without node " + node
+                    + " half of the voters would have the candidates of a rollout; promote or abort that first");
+        }
         id.ifPresent(known -> candidateBackoff.pass(known, nowNanos));
         return id.<CompletableFuture<Void>>map(known ->
                         ledger.change(new VoterChange.Remove(known), STEP_MAX).thenAccept(now -> {}))
                 .orElseGet(() -> refused("node " + node + " is no voter; the voters are " + voters.voting()));
+    }
+
+    private boolean isNeededByRollout(Voters voters, PeerId voter) {
+        Set<PeerId> atRisk = inRollouts.get();
+        List<PeerId> others = voters.voting().stream()
+                .map(VoterId::node)
+                .filter(node -> !node.equals(voter))
+                .toList();
+        return 2 * others.stream().filter(atRisk::contains).count() >= others.size();
     }
 
     private static CompletableFuture<Void> lead(Ledger ledger, Voters voters, PeerId node) {
@@ -241,6 +262,7 @@ final class VoterReconciler {
                 peers,
                 waiting.all(VoterChangeRequest.Kind.RELEASE),
                 waiting.all(VoterChangeRequest.Kind.PROMOTE),
+                inRollouts.get(),
                 zone);
     }
 

@@ -22,6 +22,7 @@ import dev.confab.watch.WatchEvent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -178,6 +179,21 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
                 .filter(each -> each.namespaces().contains(namespace))
                 .map(WatchSubscription::selection)
                 .collect(Collectors.toSet());
+    }
+
+    /** The single keys that are listened to in that namespace, and that none of the listener's layers has. */
+    public Set<String> missing(String namespace) {
+        State state = readableState.state();
+        Set<String> missing = new HashSet<>();
+        for (WatchSubscription each : all()) {
+            if (each.selection() instanceof Selection.Key one
+                    && each.namespaces().contains(namespace)
+                    && each.namespaces().stream()
+                            .allMatch(name -> state.namespace(name).value(one.key()) == null)) {
+                missing.add(one.key());
+            }
+        }
+        return missing;
     }
 
     private List<WatchSubscription> all() {

@@ -17,6 +17,7 @@ import dev.confab.model.Outcome;
 import dev.confab.model.RulesUpgradeRequiredException;
 import dev.confab.model.Token;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -63,15 +64,10 @@ public final class Writer {
 
     /** Returns a future that completes on threads of this node, for its own steps only; see {@link ApplicationCalls}. */
     public CompletableFuture<Outcome> write(String author, String reason, Command command, Duration deadline) {
-        ClusterSettings settings = replica.state().settings();
-        if (!command.isFor(settings)) {
-            return CompletableFuture.failedFuture(
-                    settings.isFounded()
-                            ? new RulesUpgradeRequiredException(command.rules(), settings.version())
-                            : new NoQuorumException(
-                                    "nothing was written: this node does not know the cluster's rules yet; call awaitReady()"
-                                            + " first",
-                                    null));
+        Optional<RuntimeException> unsupported =
+                unsupported(command, replica.state().settings());
+        if (unsupported.isPresent()) {
+            return CompletableFuture.failedFuture(unsupported.get());
         }
         Cause cause = new Cause(author, replica.node().name(), reason);
         Written written = new Written(nanoTime.getAsLong() + deadline.toNanos());
@@ -87,6 +83,19 @@ public final class Writer {
             }
         });
         return written.told;
+    }
+
+    /** Why the voters of that cluster cannot be given the command; empty if they can. */
+    public static Optional<RuntimeException> unsupported(Command command, ClusterSettings settings) {
+        if (command.isFor(settings)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                settings.isFounded()
+                        ? new RulesUpgradeRequiredException(command.rules(), settings.version())
+                        : new NoQuorumException(
+                                "nothing was written: this node does not know the cluster's rules yet; call awaitReady() first",
+                                null));
     }
 
     /** Tells those who wait for the replica that it will not get there. Called when the command sender and the loop have ended. */

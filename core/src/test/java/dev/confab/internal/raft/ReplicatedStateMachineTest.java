@@ -2,6 +2,7 @@ package dev.confab.internal.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
 
 import dev.confab.gossip.wire.Head;
 import dev.confab.internal.gossip.wire.WireWriter;
@@ -90,12 +91,12 @@ final class ReplicatedStateMachineTest {
         stateMachine.apply(entry());
         Head founded = listener.head();
         byte[] items = LedgerFixtures.batch(
-                LedgerFixtures.request(founded, new Command.UpgradeRules(3)), LedgerFixtures.put(founded, "a", "1"));
+                LedgerFixtures.request(founded, new Command.UpgradeRules(4)), LedgerFixtures.put(founded, "a", "1"));
 
         stateMachine.apply(Batch.encode(1, 2, Instant.EPOCH.plusSeconds(1), items));
 
         assertThat(listener.commits).hasSize(2);
-        assertThat(listener.commits.get(1).newSettings().version()).isEqualTo(3);
+        assertThat(listener.commits.get(1).newSettings().version()).isEqualTo(4);
         assertThat(stateMachine.isPoisoned()).isTrue();
         assertThat(isTold).isTrue();
         assertThat(listener.failures).as("nothing is damaged").isEmpty();
@@ -106,7 +107,7 @@ final class ReplicatedStateMachineTest {
         StateMachine newer = new StateMachine();
         newer.apply(new BatchItem.Whole(LedgerFixtures.found()), Instant.EPOCH);
         newer.apply(
-                new BatchItem.Whole(LedgerFixtures.request(newer.state().head(), new Command.UpgradeRules(3))),
+                new BatchItem.Whole(LedgerFixtures.request(newer.state().head(), new Command.UpgradeRules(4))),
                 Instant.EPOCH);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         SnapshotFrame.of(newer).writeTo(bytes);
@@ -143,7 +144,7 @@ final class ReplicatedStateMachineTest {
 
     @Test
     void shouldTakeNoPartAfterASnapshotOfALaterFormat() throws IOException {
-        byte[] content = {4, 3, 1, 2, 3};
+        byte[] content = {4, 4, 1, 2, 3};
         CRC32C checksum = new CRC32C();
         checksum.update(content);
         byte[] snapshot = WireWriter.create()

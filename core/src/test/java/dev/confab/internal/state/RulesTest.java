@@ -37,14 +37,14 @@ final class RulesTest {
 
     @Test
     void shouldUpgradeWithACommitAndNeverGoBack() {
-        Applied upgraded = client.send(new Command.UpgradeRules(3));
-        Applied again = client.send(new Command.UpgradeRules(3));
+        Applied upgraded = client.send(new Command.UpgradeRules(4));
+        Applied again = client.send(new Command.UpgradeRules(4));
         Applied back = client.send(new Command.UpgradeRules(2));
 
         assertThat(upgraded.decision()).isEqualTo(new Decision.Decided(new Outcome.Committed(2, true)));
         assertThat(again.decision()).isEqualTo(new Decision.Decided(new Outcome.Unchanged(2)));
         assertThat(back.decision()).isEqualTo(new Decision.Decided(new Outcome.Unchanged(2)));
-        assertThat(client.machine.state().settings().version()).isEqualTo(3);
+        assertThat(client.machine.state().settings().version()).isEqualTo(4);
     }
 
     /** The first voters could not read it, and every voter would say that it supports those rules. */
@@ -77,7 +77,7 @@ final class RulesTest {
     /** Later releases may remember decisions that this one cannot read; what followers read stays readable. */
     @Test
     void shouldReadOnlyTheStateFromASnapshotOfNewerRules() {
-        client.send(new Command.UpgradeRules(3));
+        client.send(new Command.UpgradeRules(4));
         byte[] snapshot = StateMachineCodec.encode(client.machine);
         snapshot[snapshot.length - 1] = 99;
 
@@ -107,7 +107,7 @@ final class RulesTest {
                 .isFalse();
         assertThat(new Command.Found(UUID.randomUUID(), Client.EPOCH, Limits.DEFAULT, 2).isFor(first))
                 .isFalse();
-        assertThat(new Command.UpgradeRules(3).isFor(first)).isTrue();
+        assertThat(new Command.UpgradeRules(4).isFor(first)).isTrue();
         assertThat(new Command.Tick().isFor(first)).isTrue();
     }
 

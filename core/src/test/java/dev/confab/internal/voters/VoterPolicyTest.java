@@ -30,6 +30,7 @@ final class VoterPolicyTest {
     private final Set<VoterId> caughtUp = new HashSet<>();
     private final Set<VoterId> late = new HashSet<>();
     private final Set<VoterId> leaving = new HashSet<>();
+    private final Set<PeerId> inRollouts = new HashSet<>();
     private final Set<VoterId> wanted = new HashSet<>();
     private boolean isConfirmed = true;
     private int target = 3;
@@ -325,7 +326,7 @@ final class VoterPolicyTest {
         Voters voters = new Voters(1, 1, seats, isConfirmed);
         return new VoterPolicy(target, PATIENCE)
                 .next(new VoterPolicy.Situation(
-                        id("a"), voters, unchanged, caughtUp, late, peers, leaving, wanted, "north"));
+                        id("a"), voters, unchanged, caughtUp, late, peers, leaving, wanted, inRollouts, "north"));
     }
 
     private void votes(String name) {

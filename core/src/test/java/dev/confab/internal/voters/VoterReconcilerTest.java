@@ -10,8 +10,10 @@ import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -30,11 +32,13 @@ final class VoterReconcilerTest {
     private final List<PeerAvailability.Sight> sights =
             new ArrayList<>(List.of(sight("b", Duration.ZERO), sight("c", PATIENCE), sight("d", Duration.ZERO)));
     private Function<VoterId, CompletableFuture<Optional<String>>> answers = id -> new CompletableFuture<>();
+    private final Set<PeerId> inRollouts = new HashSet<>();
     private final VoterReconciler voterReconciler = new VoterReconciler(
             FakeLedger.id("a"),
             "",
             () -> new VoterPolicy(3, PATIENCE),
             () -> sights,
+            () -> inRollouts,
             (id, voters) -> {
                 invited.add(id);
                 return answers.apply(id);

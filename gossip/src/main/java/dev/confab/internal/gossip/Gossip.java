@@ -132,6 +132,14 @@ public final class Gossip implements Steppable {
         return membership.members();
     }
 
+    /** The nodes of applications that are not known to be gone, this one included. Thread-safe. */
+    public List<MemberView> applications() {
+        return members().values().stream()
+                .filter(view -> !view.member().state().isGone()
+                        && view.member().nodeMetadata().isApplication())
+                .toList();
+    }
+
     /** This node, as others know it. Thread-safe. */
     public Member self() {
         return membership.self();

@@ -1,6 +1,7 @@
 package dev.confab.internal.state.rollout;
 
 import dev.confab.internal.state.Cause;
+import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
 import java.time.Instant;
 import java.util.List;
@@ -45,11 +46,14 @@ public record RolloutRecord(
 
     /** For instance {@code running, step 2 of 3 (10%)}. Part of the reasons of commits, so it changes only with the cluster's rules. */
     public String summary() {
-        int step = progress.step();
-        return progress.phase()
+        return summary(progress.phase(), progress.step(), plan.steps());
+    }
+
+    public static String summary(RolloutPhase phase, int step, List<Step> steps) {
+        return phase
                 + (step == 0
                         ? ", before the first step"
-                        : ", step " + step + " of " + plan.steps().size() + " (" + size(plan.step(step)) + ")");
+                        : ", step " + step + " of " + steps.size() + " (" + size(steps.get(step - 1)) + ")");
     }
 
     private static String size(Step step) {

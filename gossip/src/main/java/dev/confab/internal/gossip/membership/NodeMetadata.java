@@ -48,6 +48,11 @@ public record NodeMetadata(SortedMap<String, String> labels, boolean isEphemeral
         return new NodeMetadata(new TreeMap<>(labels), false);
     }
 
+    /** Whether the node is part of an application, and not a command of the command line, which joins for a moment. */
+    public boolean isApplication() {
+        return !"confab-cli".equals(labels.get("program"));
+    }
+
     private static int bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length;
     }

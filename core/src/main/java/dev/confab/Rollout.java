@@ -1,0 +1,144 @@
+package dev.confab;
+
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.node.Node;
+import dev.confab.internal.state.Command;
+import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.rollout.RolloutPlan;
+import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.write.Writer;
+import dev.confab.model.Outcome;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.RolloutPreview;
+import dev.confab.rollout.Step;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A change that a few nodes or requests get first. Its values, the <i>candidates</i>, lie beside the stable ones. The leader widens the
+ * audience step by step while all stay well and then promotes them; if a node is unwell, it aborts. Any other write of one of its keys
+ * aborts it too. Not thread-safe; make a new one for each start.
+ */
+public final class Rollout {
+
+    private final List<Operation> operations = new ArrayList<>();
+    private WriteContext context;
+    private Audience audience = Audience.nodes();
+    private List<Step> steps = List.of();
+    private Duration observation = Duration.ofMinutes(5);
+    private boolean isPaused;
+
+    Rollout(WriteContext context) {
+        this.context = context;
+    }
+
+    /** Sets the key. If a key is named more than once, the last value counts. */
+    public Rollout put(String namespace, String key, String value) {
+        operations.add(new Operation.Put(SystemNamespaces.requireFree(namespace), key, value));
+        return this;
+    }
+
+    /** Removes the key. */
+    public Rollout remove(String namespace, String key) {
+        operations.add(new Operation.Remove(SystemNamespaces.requireFree(namespace), key));
+        return this;
+    }
+
+    /** Says who can get it before its promotion, which is for everybody. Default: all nodes. */
+    public Rollout to(Audience newAudience) {
+        audience = Objects.requireNonNull(newAudience, "audience");
+        return this;
+    }
+
+    /** Says how much of the audience has it at each step: 1 to 100 steps that grow. Required. */
+    public Rollout steps(Step... newSteps) {
+        steps = List.of(newSteps);
+        return this;
+    }
+
+    /** Says how long all must stay well at each step, up to 30 days. Default: 5 minutes. */
+    public Rollout observe(Duration time) {
+        observation = Objects.requireNonNull(time, "time");
+        return this;
+    }
+
+    /** Starts it paused at its first step: it goes on by {@link RolloutControl}, and is still aborted if a node is unwell. */
+    public Rollout paused() {
+        isPaused = true;
+        return this;
+    }
+
+    /** Starts it on behalf of that author. Default: the node's name. */
+    public Rollout as(String newAuthor) {
+        context = context.as(newAuthor);
+        return this;
+    }
+
+    /** Gives the reason for the change. */
+    public Rollout because(String newReason) {
+        context = context.because(newReason);
+        return this;
+    }
+
+    /** Lets {@link #start} take at most that long. */
+    public Rollout within(Duration newDeadline) {
+        context = context.within(newDeadline);
+        return this;
+    }
+
+    /** What {@link #start} would do, by what this node has now. Asks nobody and writes nothing; throws as that does. */
+    public RolloutPreview preview() {
+        Node node = context.node();
+        Command.StartRollout command = command();
+        DryRun dryRun = context.dryRun(command);
+        List<String> plan = node.rollouts()
+                .statuses()
+                .describe(command, voters(node), node.cluster().leader().map(PeerId::name));
+        return new RolloutPreview(
+                dryRun.differences(),
+                plan,
+                Writer.unsupported(command, node.replica().state().settings()).or(dryRun::failure));
+    }
+
+    /** A follower knows them only by what they told it. */
+    private static Set<String> voters(Node node) {
+        Stream<PeerId> told = node.cluster().peers().stream()
+                .filter(MemberView::isVoter)
+                .map(peer -> peer.member().id());
+        return (node.cluster().isVoter() ? node.cluster().voters().stream() : told)
+                .map(PeerId::name)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Starts it. It goes on if this node is closed.
+     *
+     * @return a future of its id. It fails as those of {@link ConfigMap} do, also if the candidates break the schema; with {@link
+     *     dev.confab.rollout.RolloutException} if a namespace has an open rollout, a key has a temporary value, or nothing would change;
+     *     and with {@link dev.confab.model.RulesUpgradeRequiredException} until an upgraded cluster has the rules for rollouts
+     * @throws IllegalArgumentException if it has no keys or no steps, or steps or observation time are not allowed
+     */
+    public CompletableFuture<String> start() {
+        Command command = command();
+        return context.node().calls().answer(() -> context.write(command).thenApply(Rollout::id));
+    }
+
+    private static String id(Outcome started) {
+        return RolloutRecord.id(Writes.committed(started).token().epochCounter(), started.revision());
+    }
+
+    private Command.StartRollout command() {
+        if (operations.isEmpty()) {
+            throw new IllegalArgumentException("a rollout must have keys, had none; call put(...) or remove(...)");
+        }
+        return new Command.StartRollout(new RolloutPlan(audience, steps, observation), operations, isPaused);
+    }
+}

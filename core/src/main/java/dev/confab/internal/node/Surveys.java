@@ -1,0 +1,67 @@
+package dev.confab.internal.node;
+
+import dev.confab.internal.gossip.Survey;
+import dev.confab.internal.local.PendingFutures;
+import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.rollout.NodeRollouts;
+import dev.confab.internal.usage.AdoptionSurvey;
+import dev.confab.internal.usage.UsageSurvey;
+import dev.confab.internal.voters.NodeContext;
+import dev.confab.replica.BoundExceededException;
+import dev.confab.rollout.Adoption;
+import dev.confab.rollout.Evidence;
+import dev.confab.rollout.RolloutStatus;
+import dev.confab.rollout.Usage;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The questions that an application can put to all nodes, and its waits for rollouts. Thread-safe. */
+public final class Surveys {
+
+    /** How many may be under way on one node. */
+    static final int SURVEYS_MAX = 100;
+
+    private final Executor loop;
+    private final NodeRollouts rollouts;
+    private final AdoptionSurvey adoption;
+    private final UsageSurvey usage;
+    private final PendingFutures pending = new PendingFutures();
+
+    Surveys(NodeContext context, ReadPath reads, Survey survey, NodeRollouts rollouts) {
+        this.loop = context.threads().loop();
+        this.rollouts = rollouts;
+        this.adoption = new AdoptionSurvey(context, reads, survey, rollouts::hasTold);
+        this.usage = new UsageSurvey(context, reads, survey);
+    }
+
+    public CompletableFuture<Adoption> awaitApplied(long revision, double share, Duration atMost) {
+        return onLoop(() -> adoption.await(revision, share, atMost));
+    }
+
+    public CompletableFuture<Usage> usage(String namespace) {
+        return onLoop(() -> usage.ask(namespace));
+    }
+
+    public CompletableFuture<Evidence> evidence(String rollout) {
+        return onLoop(() -> rollouts.evidence(rollout));
+    }
+
+    public CompletableFuture<RolloutStatus> awaitEnd(String rollout, Duration atMost) {
+        return onLoop(() -> rollouts.awaitEnd(rollout, atMost));
+    }
+
+    void close() {
+        pending.close();
+    }
+
+    private synchronized <T> CompletableFuture<T> onLoop(Supplier<CompletableFuture<T>> question) {
+        if (pending.size() >= SURVEYS_MAX) {
+            return CompletableFuture.failedFuture(new BoundExceededException(
+                    "surveysMax", SURVEYS_MAX, SURVEYS_MAX + 1L, "ask fewer questions at a time"));
+        }
+        return pending.of(CompletableFuture.supplyAsync(question, loop).thenCompose(Function.identity()));
+    }
+}

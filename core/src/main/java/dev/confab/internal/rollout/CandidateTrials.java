@@ -1,0 +1,187 @@
+package dev.confab.internal.rollout;
+
+import dev.confab.internal.gossip.Steppable;
+import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.replica.CandidateFaults;
+import dev.confab.internal.replica.CandidateOverlay;
+import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.state.rollout.Rollouts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the candidates of the rollouts that include this node, watches how the application fares, and gives them up if it is unwell and
+ * no abort comes. They are taken after the commits that arrived together, so a node that catches up skips rollouts that have ended
+ * meanwhile. Confined to the node loop, but for {@link #report}, {@link #find} and {@link #problem}.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // saving does not fail, and only taking waits for it
+final class CandidateTrials implements CandidateFaults {
+
+    private static final Logger log = LoggerFactory.getLogger(CandidateTrials.class);
+    private static final long STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Writes of this node wait for the candidates, so a disk that hangs must not hold these back. */
+    private static final long SAVE_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+
+    private final Member self;
+    private final Host host;
+    private final TrialsFile file;
+    private final HealthChecks checks;
+    private final Map<String, Trial> trials = new ConcurrentHashMap<>();
+    private @Nullable Namespace seenRollouts;
+    private CompletableFuture<Void> saved = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> taken = CompletableFuture.completedFuture(null);
+    private long saveDeadlineNanos;
+    private long nextStepNanos;
+
+    /**
+     * What it needs of its node.
+     *
+     * @param hasTold whether settings and listeners have all up to a revision
+     * @param disk runs what blocks on the disk, in order
+     */
+    record Host(CandidateOverlay overlay, LongPredicate hasTold, Executor disk) {}
+
+    CandidateTrials(Member self, Host host, TrialsFile file, HealthChecks checks) {
+        this.self = self;
+        this.host = host;
+        this.file = file;
+        this.checks = checks;
+    }
+
+    /** Takes what the copy on disk has for this node, so that the first read has it. Blocks on the disk. */
+    void start(long nowNanos) {
+        follow(Runnable::run, nowNanos);
+    }
+
+    /** Returns a future that completes, on the loop, when this node shows the candidates that it is to have now. */
+    CompletableFuture<Void> follow(long nowNanos) {
+        follow(host.disk(), nowNanos);
+        return taken;
+    }
+
+    private void follow(Executor disk, long nowNanos) {
+        State state = host.overlay().state();
+        Namespace rollouts = state.namespace(SystemNamespaces.ROLLOUTS);
+        if (rollouts != seenRollouts) {
+            seenRollouts = rollouts;
+            List<String> included = Rollouts.open(state).stream()
+                    .filter(rollout -> NodeAudience.includes(rollout, self))
+                    .map(RolloutRecord::id)
+                    .toList();
+            List.copyOf(trials.keySet()).stream()
+                    .filter(id -> !included.contains(id))
+                    .forEach(this::end);
+            included.stream().filter(id -> !trials.containsKey(id)).forEach(id -> begin(id, nowNanos));
+            save(disk, nowNanos);
+        }
+        if (!taken.isDone() && (saved.isDone() || nowNanos - saveDeadlineNanos >= 0)) {
+            trials.forEach((id, trial) -> takeIfWaiting(id, trial, nowNanos));
+            taken.complete(null);
+        }
+    }
+
+    private void begin(String id, long nowNanos) {
+        Trial trial = new Trial(file.deaths(id));
+        trials.put(id, trial);
+        nextStepNanos = nowNanos;
+        if (trial.phase() == Trial.Phase.GIVEN_UP) {
+            log.warn("[{}] {}", self.id(), givenUp(id, trial));
+        } else if (taken.isDone()) {
+            taken = new CompletableFuture<>();
+            saveDeadlineNanos = nowNanos + SAVE_NANOS_MAX;
+        }
+    }
+
+    /** After a recovery the rollout may be at an earlier step, and still open. */
+    private void end(String id) {
+        trials.remove(id);
+        file.set(id, 0);
+        host.overlay().giveUp(id);
+    }
+
+    private void takeIfWaiting(String id, Trial trial, long nowNanos) {
+        if (trial.phase() == Trial.Phase.WAITING) {
+            log.info("[{}] takes the candidates of rollout {}", self.id(), id);
+            trial.take(host.overlay().state().revision(), nowNanos);
+            host.overlay().take(id);
+        }
+    }
+
+    void onTick(long nowNanos) {
+        follow(nowNanos);
+        if (isAnyShown() && nowNanos - nextStepNanos >= 0) {
+            nextStepNanos = nowNanos + STEP_NANOS;
+            checks.run(nowNanos);
+            trials.forEach((id, trial) -> step(id, trial, nowNanos));
+            save(host.disk(), nowNanos);
+        }
+    }
+
+    long nanosUntilDue(long nowNanos) {
+        if (!taken.isDone()) {
+            return 0;
+        }
+        return isAnyShown() ? nextStepNanos - nowNanos : Steppable.NEVER;
+    }
+
+    private boolean isAnyShown() {
+        return !trials.isEmpty() && trials.values().stream().anyMatch(Trial::isShown);
+    }
+
+    private void step(String id, Trial trial, long nowNanos) {
+        if (!trial.isShown()) {
+            return;
+        }
+        trial.step(host.hasTold(), checks, nowNanos);
+        if (!trial.isShown()) {
+            log.warn("[{}] {}", self.id(), givenUp(id, trial));
+            host.overlay().giveUp(id);
+        }
+    }
+
+    private void save(Executor disk, long nowNanos) {
+        trials.forEach((id, trial) -> file.set(id, trial.deathsIfKilled(nowNanos)));
+        saved = CompletableFuture.allOf(saved, file.save(disk));
+    }
+
+    /** Writes down that this node did not die. Call it after the loop has ended. */
+    void close() {
+        trials.forEach((id, trial) -> file.set(id, trial.deathsIfClosed()));
+        file.save(host.disk());
+    }
+
+    @Override
+    public void report(String rollout, String fault) {
+        find(rollout).ifPresent(trial -> trial.fail(fault));
+    }
+
+    Optional<Trial> find(String rollout) {
+        return Optional.ofNullable(trials.get(rollout));
+    }
+
+    /** Names a rollout whose candidates this node has given up. */
+    Optional<String> problem() {
+        return trials.entrySet().stream()
+                .filter(entry -> entry.getValue().phase() == Trial.Phase.GIVEN_UP)
+                .map(entry -> givenUp(entry.getKey(), entry.getValue()))
+                .findFirst();
+    }
+
+    private static String givenUp(String id, Trial trial) {
+        return "this node uses the stable values in place of rollout " + id + ": " + trial.fault()
+                + "; the leader aborts it once it reaches this node";
+    }
+}

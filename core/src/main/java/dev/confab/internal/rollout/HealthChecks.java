@@ -1,0 +1,101 @@
+package dev.confab.internal.rollout;
+
+import dev.confab.internal.state.NameRules;
+import dev.confab.replica.BoundExceededException;
+import dev.confab.rollout.HealthCheck;
+import dev.confab.watch.Subscription;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The checks of the application. They run on the threads for listeners, and only while the node has candidates. Thread-safe. */
+final class HealthChecks {
+
+    static final int CHECKS_MAX = 100;
+    static final Duration RUN_MAX = Duration.ofSeconds(10);
+
+    private static final Logger log = LoggerFactory.getLogger(HealthChecks.class);
+
+    private final Executor executor;
+    private final List<Check> checks = new CopyOnWriteArrayList<>();
+
+    /** One call of a check, and a future of what was wrong. */
+    private record Run(long beganNanos, CompletableFuture<Optional<String>> fault) {}
+
+    /** Confined to the node loop. */
+    private static final class Check {
+        private final String name;
+        private final HealthCheck code;
+        private @Nullable Run running;
+        private @Nullable Run finished;
+
+        Check(String name, HealthCheck code) {
+            this.name = name;
+            this.code = code;
+        }
+    }
+
+    HealthChecks(Executor executor) {
+        this.executor = executor;
+    }
+
+    synchronized Subscription add(String name, HealthCheck code) {
+        if (checks.size() >= CHECKS_MAX) {
+            throw new BoundExceededException("checksMax", CHECKS_MAX, CHECKS_MAX + 1L, "register each check once");
+        }
+        Check check =
+                new Check(NameRules.requireName(name, "the name of a check"), Objects.requireNonNull(code, "check"));
+        checks.add(check);
+        return () -> checks.remove(check);
+    }
+
+    /** Collects the results, and starts each check that does not run. On the node loop, as all that follows. */
+    void run(long nowNanos) {
+        for (Check check : checks) {
+            if (check.running == null || check.running.fault().isDone()) {
+                check.finished = check.running;
+                check.running = new Run(nowNanos, CompletableFuture.supplyAsync(() -> call(check), executor));
+            }
+        }
+    }
+
+    private static Optional<String> call(Check check) {
+        try {
+            return check.code.isHealthy() ? Optional.empty() : Optional.of("check " + check.name + " failed");
+        } catch (Throwable e) { // code of the application may throw anything
+            log.warn("check {} threw", check.name, e);
+            return Optional.of("check " + check.name + " threw " + e.getClass().getName());
+        }
+    }
+
+    /** What is wrong by a check that began at that time or later, or by one that hangs. */
+    Optional<String> faultSince(long sinceNanos, long nowNanos) {
+        return checks.stream()
+                .flatMap(check -> faultSince(check, sinceNanos, nowNanos).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> faultSince(Check check, long sinceNanos, long nowNanos) {
+        if (check.running != null && nowNanos - check.running.beganNanos() > RUN_MAX.toNanos()) {
+            return Optional.of("check " + check.name + " did not return within " + Wording.duration(RUN_MAX));
+        }
+        return check.finished != null && check.finished.beganNanos() - sinceNanos >= 0
+                ? check.finished.fault().join()
+                : Optional.empty();
+    }
+
+    /** How much of the time since then all checks have covered. */
+    long coveredNanos(long sinceNanos, long nowNanos) {
+        return checks.stream()
+                .mapToLong(check -> check.finished == null ? 0 : Math.max(0, check.finished.beganNanos() - sinceNanos))
+                .min()
+                .orElse(nowNanos - sinceNanos);
+    }
+}

@@ -1,0 +1,59 @@
+package dev.confab.internal.rollout;
+
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.rollout.Audience;
+import java.util.Collection;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Which nodes belong to a rollout. The same on every node that has its record. */
+public final class NodeAudience {
+
+    private NodeAudience() {}
+
+    /** Whether a step can include that node. Requests are served by all. */
+    static boolean matches(Audience audience, Member node) {
+        return node.nodeMetadata().isApplication()
+                && (audience.isRequests()
+                        || node.nodeMetadata()
+                                .labels()
+                                .entrySet()
+                                .containsAll(audience.labels().entrySet()));
+    }
+
+    /** Whether that node is to have the candidates now. */
+    static boolean includes(RolloutRecord rollout, Member node) {
+        String name = node.id().name();
+        return matches(rollout.plan().audience(), node)
+                && (rollout.isForRequests() || rollout.progress().admission().includes(name, rollout.position(name)));
+    }
+
+    /** Those of the nodes that are in an open rollout for nodes. */
+    public static Set<PeerId> withCandidates(State state, Collection<MemberView> nodes) {
+        return Rollouts.open(state).stream()
+                .filter(rollout -> !rollout.isForRequests())
+                .flatMap(rollout -> nodes.stream().map(MemberView::member).filter(node -> includes(rollout, node)))
+                .map(Member::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** Why that node is not included, for people. */
+    static String whyNot(RolloutRecord rollout, Member node) {
+        if (!matches(rollout.plan().audience(), node)) {
+            return node.nodeMetadata().isApplication()
+                    ? "it is not among the " + rollout.plan().audience()
+                    : "it is a command";
+        }
+        return rollout.progress()
+                        .admission()
+                        .excludedVoters()
+                        .contains(node.id().name())
+                ? "voters come last, and only a minority before promotion"
+                : "no step has included it yet";
+    }
+}

@@ -1,0 +1,181 @@
+package dev.confab.internal.rollout;
+
+import dev.confab.internal.concurrent.SerialExecutor;
+import dev.confab.internal.gossip.Steppable;
+import dev.confab.internal.gossip.Survey;
+import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.local.DataDirectory;
+import dev.confab.internal.local.NodeThreads;
+import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.rollout.Candidates;
+import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.internal.voters.NodeContext;
+import dev.confab.rollout.Evidence;
+import dev.confab.rollout.HealthCheck;
+import dev.confab.rollout.RolloutStatus;
+import dev.confab.watch.Subscription;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/** What every node does for rollouts: takes candidates, reports on them, describes them. Thread-safe unless a method says otherwise. */
+public final class NodeRollouts implements Steppable {
+
+    private final NodeContext context;
+    private final ReadPath reads;
+    private final Survey survey;
+    private final LongSupplier nanoTime;
+    private final long start;
+    private final HealthChecks checks;
+    private final CandidateTrials trials;
+    private final RolloutStatuses statuses;
+    private final Map<CompletableFuture<Void>, String> endWaits =
+            new HashMap<>(); // confined to the node loop, as the next
+    private boolean hasCaughtUp;
+
+    /** Blocks on the disk. Call it before anything can change the replica. */
+    public NodeRollouts(NodeContext context, ReadPath reads, Survey survey, LongSupplier nanoTime) {
+        NodeThreads threads = context.threads();
+        DataDirectory directory = context.directory();
+        this.context = context;
+        this.reads = reads;
+        this.survey = survey;
+        this.nanoTime = nanoTime;
+        this.start = context.gossip().self().incarnation();
+        this.checks = new HealthChecks(threads.listeners());
+        this.trials = new CandidateTrials(
+                context.gossip().self(),
+                new CandidateTrials.Host(
+                        reads.readableState(),
+                        reads::hasTold,
+                        task -> threads.disk().run(task, Duration.ZERO)),
+                new TrialsFile(directory == null ? null : directory.path()),
+                checks);
+        this.statuses = new RolloutStatuses(context.replica(), context.gossip(), trials);
+        reads.settings().reportTo(trials);
+        reads.watches().reportTo(trials);
+        trials.start(nanoTime.getAsLong());
+        survey.answer(
+                NodeReport.SUBJECT,
+                question -> CompletableFuture.supplyAsync(() -> report().encode(), threads.checks()));
+    }
+
+    /** What a write waits for when the replica has reached its decision: this node's candidates, then the settings. On the loop. */
+    public CompletableFuture<Void> allShown(long revision) {
+        hasCaughtUp = true;
+        reads.liftBundle();
+        CompletableFuture<Void> taken = trials.follow(nanoTime.getAsLong());
+        return taken.isDone()
+                ? reads.settings().shown(revision)
+                : taken.thenCompose(done -> reads.settings().shown(revision));
+    }
+
+    /** As {@link ReadPath#hasTold}, with the candidates that this node is to have. On the loop. */
+    public boolean hasTold(long revision) {
+        return mayTake() && trials.follow(nanoTime.getAsLong()).isDone() && reads.hasTold(revision);
+    }
+
+    /** A new node replays the history first, and must not take the candidates of its past rollouts. */
+    private boolean mayTake() {
+        return hasCaughtUp || context.readiness().isReady();
+    }
+
+    @Override
+    public void onTick() {
+        if (mayTake()) {
+            trials.onTick(nanoTime.getAsLong());
+        }
+        Namespace ended = context.replica().state().namespace(SystemNamespaces.ENDED_ROLLOUTS);
+        Map.copyOf(endWaits).forEach((wait, id) -> {
+            if (ended.value(id) != null) {
+                wait.complete(null);
+            }
+        });
+    }
+
+    @Override
+    public long nanosUntilDue() {
+        return trials.nanosUntilDue(nanoTime.getAsLong());
+    }
+
+    public Subscription check(String name, HealthCheck check) {
+        return checks.add(name, check);
+    }
+
+    public RolloutStatuses statuses() {
+        return statuses;
+    }
+
+    /** Asks the nodes that are to have the candidates of that rollout. On the loop. */
+    public CompletableFuture<Evidence> evidence(String id) {
+        List<MemberView> nodes =
+                statuses.included(RolloutStatuses.require(context.replica().state(), id));
+        return Reports.ask(survey, nodes)
+                .thenApply(reports -> reports.evidence(
+                        id, nodes.stream().map(node -> node.member().id()).toList()));
+    }
+
+    /** How that rollout stands at its end, or after that time. On the loop. */
+    public CompletableFuture<RolloutStatus> awaitEnd(String id, Duration atMost) {
+        RolloutStatuses.require(context.replica().state(), id);
+        CompletableFuture<Void> wait = new CompletableFuture<>();
+        SerialExecutor.Timer timeout = context.threads().later(atMost, () -> wait.complete(null));
+        endWaits.put(wait, id);
+        return wait.thenApply(over -> {
+            timeout.cancel();
+            endWaits.remove(wait);
+            return statuses.of(id);
+        });
+    }
+
+    /** Names a rollout whose candidates this node has given up. */
+    public Optional<String> problem() {
+        return trials.problem();
+    }
+
+    /** Call it after the loop has ended. */
+    public void close() {
+        trials.close();
+    }
+
+    private NodeReport report() {
+        State shown = reads.readableState().state();
+        return new NodeReport(
+                start,
+                Rollouts.open(shown).stream()
+                        .collect(Collectors.toMap(RolloutRecord::id, rollout -> finding(shown, rollout))));
+    }
+
+    private NodeReport.Finding finding(State shown, RolloutRecord rollout) {
+        boolean isReader = rollout.namespaces().stream()
+                .anyMatch(name -> isReader(
+                        rollout,
+                        name,
+                        shown.namespace(SystemNamespaces.candidates(name)).keys()));
+        int servedStep = shown.candidates().stream()
+                .filter(each -> each.rollout().equals(rollout.id()))
+                .mapToInt(Candidates::servedStep)
+                .findFirst()
+                .orElse(0);
+        return trials.find(rollout.id())
+                .map(trial -> new NodeReport.Finding(isReader, trial.wellNanos(), servedStep, trial.fault()))
+                .orElse(NodeReport.Finding.without(isReader));
+    }
+
+    private boolean isReader(RolloutRecord rollout, String namespace, Set<String> keys) {
+        return reads.settings().usage().readsAny(namespace, keys)
+                || (!rollout.isForRequests()
+                        && reads.watches().selections(namespace).stream()
+                                .anyMatch(selection -> selection.matchesAny(keys)));
+    }
+}

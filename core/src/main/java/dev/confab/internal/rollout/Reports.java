@@ -1,0 +1,64 @@
+package dev.confab.internal.rollout;
+
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.Survey;
+import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.rollout.Evidence;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The answers to one round of questions. Immutable.
+ *
+ * @param outdated nodes whose release has no rollouts: they keep the stable values
+ */
+record Reports(Map<PeerId, NodeReport> byNode, Set<PeerId> outdated) {
+
+    /** Asks those nodes. On the node loop, where the future completes. */
+    static CompletableFuture<Reports> ask(Survey survey, Collection<MemberView> nodes) {
+        Map<PeerId, NodeReport> byNode = new HashMap<>();
+        return survey.ask(
+                        nodes,
+                        NodeReport.SUBJECT,
+                        new byte[0],
+                        (node, answer) -> byNode.put(node, NodeReport.decode(answer)))
+                .thenApply(outdated -> new Reports(byNode, outdated));
+    }
+
+    boolean hasAnswered(PeerId node) {
+        return byNode.containsKey(node);
+    }
+
+    Optional<NodeReport.Finding> finding(PeerId node, String rollout) {
+        return Optional.ofNullable(byNode.get(node)).flatMap(report -> report.about(rollout));
+    }
+
+    /** What those nodes said about that rollout. */
+    Evidence evidence(String rollout, Collection<PeerId> nodes) {
+        SortedMap<String, Duration> well = new TreeMap<>();
+        SortedMap<String, String> unwell = new TreeMap<>();
+        List<String> pending = new ArrayList<>();
+        List<String> silent = new ArrayList<>();
+        for (PeerId node : nodes) {
+            NodeReport.Finding finding = finding(node, rollout).orElse(NodeReport.Finding.without(false));
+            if (!finding.fault().isEmpty()) {
+                unwell.put(node.name(), finding.fault());
+            } else if (finding.wellNanos() >= 0) {
+                well.put(node.name(), Duration.ofNanos(finding.wellNanos()).truncatedTo(ChronoUnit.MILLIS));
+            } else {
+                (hasAnswered(node) ? pending : silent).add(node.name());
+            }
+        }
+        return new Evidence(well, unwell, pending, silent);
+    }
+}

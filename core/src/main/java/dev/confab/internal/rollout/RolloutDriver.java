@@ -1,0 +1,219 @@
+package dev.confab.internal.rollout;
+
+import dev.confab.gossip.wire.Head;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.concurrent.SerialExecutor;
+import dev.confab.internal.gossip.Steppable;
+import dev.confab.internal.gossip.Survey;
+import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.raft.Ledger;
+import dev.confab.internal.raft.VoterId;
+import dev.confab.internal.raft.Voters;
+import dev.confab.internal.state.Cause;
+import dev.confab.internal.state.Command;
+import dev.confab.internal.state.Decision;
+import dev.confab.internal.state.Request;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.rollout.RolloutAction;
+import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.internal.voters.NodeContext;
+import dev.confab.internal.voters.VoterProtocol;
+import dev.confab.internal.write.BatchFactory;
+import dev.confab.model.Outcome;
+import dev.confab.model.RequestId;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * On the leader: asks the nodes of open rollouts in rounds, and proposes what each {@link RolloutObserver} decides. It proposes to its
+ * own ledger only, so nothing that it observed counts under another leader. Confined to the node loop.
+ */
+public final class RolloutDriver implements Steppable {
+
+    private static final Logger log = LoggerFactory.getLogger(RolloutDriver.class);
+    private static final long ROUND_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Rounds with many nodes are farther apart: 200 questions a second at most. */
+    private static final long NANOS_PER_NODE = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private static final Duration PROPOSAL_MAX = Duration.ofSeconds(5);
+
+    private final NodeContext context;
+    private final VoterProtocol voters;
+    private final Survey survey;
+    private final Random random;
+    private final LongSupplier nanoTime;
+    private final Map<String, RolloutObserver> observers = new LinkedHashMap<>();
+    private CompletableFuture<?> round = CompletableFuture.completedFuture(null);
+    private long seenRevision;
+    private long nextRoundNanos;
+
+    public RolloutDriver(
+            NodeContext context, VoterProtocol voters, Survey survey, Random random, LongSupplier nanoTime) {
+        this.context = context;
+        this.voters = voters;
+        this.survey = survey;
+        this.random = random;
+        this.nanoTime = nanoTime;
+    }
+
+    @Override
+    public void onTick() {
+        Ledger own = voters.ledger();
+        if (own == null || !Rollouts.isAnyOpen(context.replica().state())) {
+            observers.clear();
+        } else if (nanosUntilDue() <= 0) {
+            long term = ledTerm(own);
+            look(term);
+            if (term > 0) {
+                ask(own, term);
+            }
+        }
+    }
+
+    @Override
+    public long nanosUntilDue() {
+        if (voters.ledger() == null || !Rollouts.isAnyOpen(context.replica().state()) || !round.isDone()) {
+            return NEVER;
+        }
+        return revisionOfRollouts() == seenRevision ? nextRoundNanos - nanoTime.getAsLong() : 0;
+    }
+
+    private long revisionOfRollouts() {
+        return context.replica().state().namespace(SystemNamespaces.ROLLOUTS).revision();
+    }
+
+    private static long ledTerm(Ledger own) {
+        return own.isLeader() ? own.term() : 0;
+    }
+
+    private void look(long term) {
+        long now = nanoTime.getAsLong();
+        seenRevision = revisionOfRollouts();
+        nextRoundNanos = now + ROUND_NANOS;
+        Map<PeerId, Member> nodes =
+                members().stream().map(MemberView::member).collect(Collectors.toMap(Member::id, node -> node));
+        List<RolloutRecord> open = Rollouts.open(context.replica().state());
+        observers.keySet().retainAll(open.stream().map(RolloutRecord::id).toList());
+        open.forEach(rollout -> observers
+                .computeIfAbsent(rollout.id(), id -> new RolloutObserver(rollout))
+                .look(rollout, term, nodes, now));
+    }
+
+    private void ask(Ledger own, long term) {
+        List<MemberView> asked = members().stream()
+                .filter(node -> observers.values().stream().anyMatch(each -> each.needsReportOf(node.member())))
+                .toList();
+        nextRoundNanos = nanoTime.getAsLong() + Math.max(ROUND_NANOS, asked.size() * NANOS_PER_NODE);
+        round = Reports.ask(survey, asked)
+                .thenCompose(reports -> decide(own, term, reports))
+                .whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        log.info("[{}] a step of a rollout failed: {}; retrying", self(), failure.getMessage());
+                    }
+                });
+    }
+
+    /** One admission a round: the next has to know which voters this one put at risk. */
+    private CompletableFuture<Void> decide(Ledger own, long term, Reports reports) {
+        VoterRisk risk = risk(own);
+        List<Command> commands = observers.values().stream()
+                .flatMap(each -> each.decide(reports, risk).stream())
+                .toList();
+        Stream<CompletableFuture<Void>> controls = commands.stream()
+                .filter(Command.ControlRollout.class::isInstance)
+                .map(command -> propose(own, term, command));
+        Stream<CompletableFuture<Void>> admission = commands.stream()
+                .filter(Command.AdmitNodes.class::isInstance)
+                .limit(1)
+                .map(command -> voters.whileVotersStay(
+                        own,
+                        () -> risk.equals(risk(own))
+                                ? propose(own, term, command)
+                                : CompletableFuture.completedFuture(null)));
+        return CompletableFuture.allOf(Stream.concat(controls, admission).toArray(CompletableFuture<?>[]::new));
+    }
+
+    private VoterRisk risk(Ledger own) {
+        Voters group = own.voters();
+        return new VoterRisk(
+                self(),
+                group.voting().stream().map(VoterId::node).collect(Collectors.toSet()),
+                group.seats().stream().map(seat -> seat.id().node()).collect(Collectors.toSet()),
+                NodeAudience.withCandidates(context.replica().state(), members()));
+    }
+
+    /** The future completes on the loop, when the replica has the commit. */
+    private CompletableFuture<Void> propose(Ledger own, long term, Command command) {
+        if (ledTerm(own) != term) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Head head = context.replica().state().head();
+        Request request = new Request(
+                new RequestId(random.nextLong(), 1),
+                head.epoch(),
+                head.revision(),
+                new Cause(self().name(), self().name(), ""),
+                command);
+        CompletableFuture<Void> done = own.propose(BatchFactory.of(request))
+                .thenComposeAsync(
+                        answers -> onDecided(own, term, command, answers.get(0).decision()),
+                        context.threads().loop());
+        SerialExecutor.Timer timeout = context.threads()
+                .later(
+                        PROPOSAL_MAX,
+                        () -> done.completeExceptionally(new TimeoutException("the ledger did not answer")));
+        return done.whenCompleteAsync(
+                (nothing, failure) -> timeout.cancel(), context.threads().loop());
+    }
+
+    private CompletableFuture<Void> onDecided(Ledger own, long term, Command command, Decision decision) {
+        if (command instanceof Command.ControlRollout control) {
+            if (decision instanceof Decision.Refused refused && control.action() == RolloutAction.ADVANCE) {
+                String note = "it cannot be promoted: " + refused.toException().getMessage();
+                return propose(
+                        own,
+                        term,
+                        new Command.ControlRollout(control.id(), RolloutAction.PAUSE, control.seenRevision(), note));
+            } else if (decision instanceof Decision.Decided decided && decided.outcome() instanceof Outcome.Committed) {
+                logDecision(control);
+            }
+        }
+        return context.replica().reached(decision.revision()).thenAccept(state -> {});
+    }
+
+    private void logDecision(Command.ControlRollout control) {
+        if (control.action() == RolloutAction.ADVANCE) {
+            log.info("[{}] rollout {} goes on: {}", self(), control.id(), control.note());
+        } else {
+            log.warn(
+                    "[{}] rollout {} is {}: {}",
+                    self(),
+                    control.id(),
+                    control.action() == RolloutAction.ABORT ? "aborted" : "paused",
+                    control.note());
+        }
+    }
+
+    private Collection<MemberView> members() {
+        return context.gossip().members().values();
+    }
+
+    private PeerId self() {
+        return context.options().node();
+    }
+}

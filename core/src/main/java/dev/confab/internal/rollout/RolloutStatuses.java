@@ -1,0 +1,174 @@
+package dev.confab.internal.rollout;
+
+import dev.confab.history.Comparison;
+import dev.confab.internal.gossip.Gossip;
+import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.replica.Replica;
+import dev.confab.internal.state.Command;
+import dev.confab.internal.state.KeyGroups;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.rollout.RolloutCommands;
+import dev.confab.internal.state.rollout.RolloutPlan;
+import dev.confab.internal.state.rollout.RolloutProgress;
+import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.rollout.RolloutException;
+import dev.confab.rollout.RolloutStatus;
+import dev.confab.rollout.Step;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Describes rollouts by what this node knows; asks nobody. Thread-safe. */
+public final class RolloutStatuses {
+
+    private final Replica replica;
+    private final Gossip gossip;
+    private final CandidateTrials trials;
+
+    RolloutStatuses(Replica replica, Gossip gossip, CandidateTrials trials) {
+        this.replica = replica;
+        this.gossip = gossip;
+        this.trials = trials;
+    }
+
+    /** At most so many: the open ones, then the ended ones, each with the latest change first. */
+    public List<RolloutStatus> latest(int max) {
+        State state = replica.state();
+        return Stream.concat(Rollouts.open(state).stream(), Rollouts.ended(state).stream())
+                .sorted(Comparator.comparing(
+                                (RolloutRecord each) -> each.progress().phase().isOpen())
+                        .thenComparingLong(RolloutRecord::revision)
+                        .reversed())
+                .limit(max)
+                .map(rollout -> status(state, rollout))
+                .toList();
+    }
+
+    /** Throws a {@link RolloutException} if there is none of that id. */
+    public RolloutStatus of(String id) {
+        State state = replica.state();
+        return status(state, require(state, id));
+    }
+
+    static RolloutRecord require(State state, String id) {
+        return Rollouts.find(state, id).orElseThrow(() -> new RolloutException(RolloutCommands.unknown(id)));
+    }
+
+    /** The open ones that have a candidate for that key in one of the namespaces. */
+    public List<RolloutStatus> ofKey(State stable, List<String> namespaces, String key) {
+        return namespaces.stream()
+                .filter(name -> !stable.namespace(SystemNamespaces.candidates(name))
+                        .spellings(KeyGroups.uniform(key))
+                        .isEmpty())
+                .flatMap(name -> Rollouts.openIn(stable, name).stream())
+                .distinct()
+                .map(rollout -> status(stable, rollout))
+                .toList();
+    }
+
+    /** The living nodes that are to have its candidates. */
+    List<MemberView> included(RolloutRecord rollout) {
+        return gossip.applications().stream()
+                .filter(node -> rollout.progress().phase().isOpen() && NodeAudience.includes(rollout, node.member()))
+                .toList();
+    }
+
+    private RolloutStatus status(State state, RolloutRecord rollout) {
+        RolloutProgress progress = rollout.progress();
+        RolloutPlan plan = rollout.plan();
+        SortedMap<String, Comparison> changes = new TreeMap<>();
+        SortedMap<String, String> others = new TreeMap<>();
+        if (progress.phase().isOpen()) {
+            gossip.applications().stream()
+                    .map(MemberView::member)
+                    .filter(node -> !NodeAudience.includes(rollout, node))
+                    .forEach(node -> others.put(node.id().name(), NodeAudience.whyNot(rollout, node)));
+            rollout.namespaces().forEach(name -> changes.put(name, changes(state, name, rollout.id())));
+        }
+        return new RolloutStatus(
+                rollout.id(),
+                progress.phase(),
+                progress.step(),
+                plan.steps(),
+                plan.audience(),
+                plan.observation(),
+                rollout.cause().author(),
+                rollout.cause().reason(),
+                rollout.started(),
+                rollout.revision(),
+                progress.note(),
+                changes,
+                included(rollout).stream()
+                        .map(node -> node.member().id().name())
+                        .sorted()
+                        .toList(),
+                others,
+                progress.phase().isOpen() ? here(rollout) : "");
+    }
+
+    private static Comparison changes(State state, String namespace, String id) {
+        Map<String, String> before = new HashMap<>();
+        Map<String, String> after = new HashMap<>();
+        Rollouts.candidates(state, namespace).forEach((key, candidate) -> {
+            state.namespace(namespace).get(key).ifPresent(stable -> before.put(key, stable.value()));
+            Optional.ofNullable(candidate).ifPresent(value -> after.put(key, value));
+        });
+        return Comparison.of(namespace + "@" + state.revision(), before, namespace + " (rollout " + id + ")", after);
+    }
+
+    private String here(RolloutRecord rollout) {
+        Trial trial = trials.find(rollout.id()).orElse(null);
+        if (!NodeAudience.includes(rollout, gossip.self())) {
+            return "this node does not have it: " + NodeAudience.whyNot(rollout, gossip.self());
+        } else if (trial == null || trial.phase() == Trial.Phase.WAITING) {
+            return "this node is about to take it";
+        } else if (!trial.isShown()) {
+            return "this node gave it up: " + trial.fault();
+        }
+        return (rollout.isForRequests()
+                        ? "this node gives it to the requests of the step"
+                        : "this node has it: the step includes it")
+                + (trial.fault().isEmpty() ? "" : "; but " + trial.fault());
+    }
+
+    /** What that plan would mean for the nodes that are there now, a line each. */
+    public List<String> describe(Command.StartRollout start, Set<String> voters, Optional<String> leader) {
+        RolloutPlan plan = start.plan();
+        List<String> audience = gossip.applications().stream()
+                .map(MemberView::member)
+                .filter(node -> NodeAudience.matches(plan.audience(), node))
+                .map(node -> node.id().name())
+                .toList();
+        long followers =
+                audience.stream().filter(node -> !voters.contains(node)).count();
+        long otherVoters = audience.stream()
+                .filter(node -> voters.contains(node) && !leader.equals(Optional.of(node)))
+                .count();
+        long most = followers + Math.min(otherVoters, VoterRisk.minorityOf(voters.size()));
+        boolean isRequests = plan.audience().isRequests();
+        List<String> lines = new ArrayList<>();
+        lines.add("to " + plan.audience()
+                + (isRequests ? "" : ": " + audience.size() + " now, " + most + " can have it before promotion"));
+        for (Step step : plan.steps()) {
+            String size = isRequests
+                    ? step + " of them"
+                    : Wording.nodes(Math.min(most, step.countOf(audience.size())))
+                            + (step.isPercent() ? " (" + step + ")" : "");
+            lines.add("step " + lines.size() + ": " + size
+                    + (start.isPaused()
+                            ? ", until it is advanced"
+                            : ", observed for " + Wording.duration(plan.observation())));
+        }
+        lines.add("then it is promoted for everybody");
+        return lines;
+    }
+}

@@ -1,0 +1,165 @@
+package dev.confab.internal.usage;
+
+import dev.confab.gossip.membership.MemberState;
+import dev.confab.gossip.wire.Head;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.concurrent.SerialExecutor;
+import dev.confab.internal.gossip.Survey;
+import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.gossip.wire.WireReader;
+import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.state.Change;
+import dev.confab.internal.voters.NodeContext;
+import dev.confab.rollout.Adoption;
+import dev.confab.settings.Rejection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
+
+/** Finds out who has applied a revision: asks all nodes, then again those that have not. Confined to the node loop. */
+public final class AdoptionSurvey {
+
+    private static final String SUBJECT = "revision.applied";
+    private static final Duration PAUSE_MIN = Duration.ofMillis(50);
+    private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
+
+    private final NodeContext context;
+    private final ReadPath reads;
+    private final Survey survey;
+
+    /** Also answers other nodes. The predicate says, on the loop, whether settings and listeners have all up to a revision. */
+    public AdoptionSurvey(NodeContext context, ReadPath reads, Survey survey, LongPredicate hasTold) {
+        this.context = context;
+        this.reads = reads;
+        this.survey = survey;
+        survey.answer(SUBJECT, question -> {
+            long epoch = question.readVarLong();
+            long revision = question.readVarLong();
+            return CompletableFuture.supplyAsync(
+                            () -> shows(epoch, revision) && hasTold.test(revision),
+                            context.threads().loop())
+                    .thenApplyAsync(
+                            isTold -> WireWriter.create()
+                                    .writeBoolean(isTold)
+                                    .writeString(isTold ? rejection(revision) : "")
+                                    .toBytes(),
+                            context.threads().checks());
+        });
+    }
+
+    private boolean shows(long epoch, long revision) {
+        Head head = reads.stableState().head();
+        return head.epoch().counter() == epoch && head.revision() >= revision;
+    }
+
+    private String rejection(long revision) {
+        List<Change> changes = context.replica()
+                .commit(revision)
+                .map(recent -> recent.commit().changes())
+                .orElse(List.of());
+        return reads.settings()
+                .usage()
+                .rejected(revision, changes)
+                .map(Rejection::toString)
+                .orElse("");
+    }
+
+    /** See {@code Confab.awaitApplied}. */
+    public CompletableFuture<Adoption> await(long revision, double share, Duration atMost) {
+        Wait wait = new Wait(revision, share);
+        SerialExecutor.Timer timeout = context.threads().later(atMost, wait::finish);
+        wait.ask(PAUSE_MIN);
+        return wait.done.whenComplete((adoption, failure) -> timeout.cancel());
+    }
+
+    private final class Wait {
+
+        private final long revision;
+        private final double share;
+        private final Set<PeerId> awaited = new HashSet<>();
+        private final Set<PeerId> pending = new HashSet<>();
+        private final List<String> applied = new ArrayList<>();
+        private final SortedMap<String, String> rejecting = new TreeMap<>();
+        private final CompletableFuture<Adoption> done = new CompletableFuture<>();
+
+        Wait(long revision, double share) {
+            this.revision = revision;
+            this.share = share;
+            context.gossip()
+                    .applications()
+                    .forEach(node -> awaited.add(node.member().id()));
+        }
+
+        @SuppressWarnings("FutureReturnValueIgnored") // a survey does not fail
+        void ask(Duration pause) {
+            long epoch = context.replica().state().head().epoch().counter();
+            byte[] question = WireWriter.create()
+                    .writeVarLong(epoch)
+                    .writeVarLong(revision)
+                    .toBytes();
+            List<MemberView> nodes = context.gossip().applications().stream()
+                    .filter(node -> awaited.contains(node.member().id()))
+                    .toList();
+            Set<PeerId> answered = new HashSet<>();
+            survey.ask(nodes, SUBJECT, question, (node, answer) -> {
+                        answered.add(node);
+                        onAnswer(node, answer);
+                    })
+                    .thenAccept(outdated -> {
+                        pending.retainAll(answered);
+                        awaited.removeIf(this::hasLeft);
+                        if (done.isDone() || isReached() || outdated.containsAll(awaited)) {
+                            finish();
+                        } else {
+                            context.threads()
+                                    .later(
+                                            pause,
+                                            () -> ask(Collections.min(List.of(pause.multipliedBy(2), PAUSE_MAX))));
+                        }
+                    });
+        }
+
+        private void onAnswer(PeerId node, byte[] answer) {
+            WireReader reader = WireReader.of(answer);
+            if (!reader.readBoolean()) {
+                pending.add(node);
+                return;
+            }
+            String rejection = reader.readString(answer.length);
+            awaited.remove(node);
+            if (rejection.isEmpty()) {
+                applied.add(node.name());
+            } else {
+                rejecting.put(node.name(), rejection);
+            }
+        }
+
+        private boolean hasLeft(PeerId node) {
+            MemberView view = context.gossip().members().get(node);
+            return view != null && view.member().state() == MemberState.LEFT;
+        }
+
+        private boolean isReached() {
+            return (double) applied.size() / (applied.size() + rejecting.size() + awaited.size()) >= share;
+        }
+
+        void finish() {
+            done.complete(new Adoption(revision, isReached(), applied, rejecting, awaited(true), awaited(false)));
+        }
+
+        private List<String> awaited(boolean hasAnswered) {
+            return awaited.stream()
+                    .filter(node -> pending.contains(node) == hasAnswered)
+                    .map(PeerId::name)
+                    .toList();
+        }
+    }
+}

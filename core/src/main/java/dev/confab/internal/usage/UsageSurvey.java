@@ -1,0 +1,107 @@
+package dev.confab.internal.usage;
+
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.Survey;
+import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.state.Namespace;
+import dev.confab.internal.voters.NodeContext;
+import dev.confab.rollout.Usage;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds out who reads which keys of a namespace, by one question to each node. Confined to the node loop. */
+public final class UsageSurvey {
+
+    private static final String SUBJECT = "namespace.usage";
+    private static final String APPLICATION_LABEL = "application";
+
+    private final NodeContext context;
+    private final Survey survey;
+
+    /** Also answers other nodes. */
+    public UsageSurvey(NodeContext context, ReadPath reads, Survey survey) {
+        this.context = context;
+        this.survey = survey;
+        survey.answer(SUBJECT, question -> {
+            String namespace = question.readString(question.remaining());
+            return CompletableFuture.supplyAsync(
+                    () -> KeyReads.of(reads, namespace).encode(),
+                    context.threads().checks());
+        });
+    }
+
+    /** The nodes of one application give the same answer as a rule, and it is kept once. */
+    public CompletableFuture<Usage> ask(String namespace) {
+        List<MemberView> nodes = context.gossip().applications();
+        SortedMap<PeerId, String> unanswered = new TreeMap<>();
+        nodes.forEach(node -> unanswered.put(node.member().id(), application(node.member())));
+        Map<ByteBuffer, Set<String>> applicationsByAnswer = new HashMap<>();
+        byte[] question = WireWriter.create().writeString(namespace).toBytes();
+        return survey.ask(
+                        nodes,
+                        SUBJECT,
+                        question,
+                        (node, answer) -> applicationsByAnswer
+                                .computeIfAbsent(ByteBuffer.wrap(answer), absent -> new HashSet<>())
+                                .add(unanswered.remove(node)))
+                .thenApplyAsync(
+                        outdated -> usage(namespace, applicationsByAnswer, unanswered.keySet()),
+                        context.threads().checks());
+    }
+
+    private static String application(Member node) {
+        return node.nodeMetadata()
+                .labels()
+                .getOrDefault(APPLICATION_LABEL, node.id().name());
+    }
+
+    @SuppressWarnings("ByteBufferBackingArray") // each wraps a whole array
+    private Usage usage(String namespace, Map<ByteBuffer, Set<String>> applicationsByAnswer, Set<PeerId> silent) {
+        Namespace values = context.replica().state().namespace(namespace);
+        NavigableSet<String> keys = new TreeSet<>(values.keys());
+        SortedMap<String, List<String>> readers = new TreeMap<>();
+        SortedMap<String, List<String>> missing = new TreeMap<>();
+        applicationsByAnswer.forEach((answer, applications) -> {
+            KeyReads reads = KeyReads.decode(answer.array());
+            add(applications, reads.among(values, keys), readers);
+            add(applications, reads.missing(), missing);
+        });
+        keys.removeAll(readers.keySet());
+        return new Usage(
+                readers,
+                List.copyOf(keys),
+                missing,
+                silent.stream().map(PeerId::name).toList());
+    }
+
+    /** Keys with the same readers share one list, or memory would grow with keys times applications. */
+    @SuppressWarnings("IdentityHashMapUsage")
+    private static void add(Set<String> applications, Set<String> keys, Map<String, List<String>> byKey) {
+        Map<List<String>, List<String>> unions = new IdentityHashMap<>();
+        for (String key : keys) {
+            byKey.put(
+                    key,
+                    unions.computeIfAbsent(
+                            byKey.getOrDefault(key, List.of()),
+                            before -> Stream.concat(before.stream(), applications.stream())
+                                    .distinct()
+                                    .sorted()
+                                    .collect(Collectors.toUnmodifiableList())));
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Who has a revision ({@link dev.confab.internal.usage.AdoptionSurvey}) and who reads which keys ({@link
+ * dev.confab.internal.usage.UsageSurvey}). Nodes are asked when somebody wants to know; nothing is collected in between.
+ */
+@NullMarked
+package dev.confab.internal.usage;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,26 @@
+package dev.confab.rollout;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What the nodes that are to have the candidates of a rollout said when they were asked, by their names. Immutable.
+ *
+ * @param well for how long each has had the candidates without a fault
+ * @param unwell what went wrong on each
+ * @param pending those that have not applied them yet
+ * @param silent those that did not answer
+ */
+public record Evidence(
+        SortedMap<String, Duration> well, SortedMap<String, String> unwell, List<String> pending, List<String> silent) {
+
+    public Evidence {
+        well = Collections.unmodifiableSortedMap(new TreeMap<>(well));
+        unwell = Collections.unmodifiableSortedMap(new TreeMap<>(unwell));
+        pending = pending.stream().sorted().toList();
+        silent = silent.stream().sorted().toList();
+    }
+}

@@ -1,0 +1,33 @@
+package dev.confab.rollout;
+
+import dev.confab.history.Comparison;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What a rollout would do if it were started now, by what one node knows. Immutable.
+ *
+ * @param changes the stable values against the candidates, by namespace
+ * @param plan the audience and each step, a line each, for people
+ * @param failure what its start would fail with
+ */
+public record RolloutPreview(
+        SortedMap<String, Comparison> changes, List<String> plan, Optional<RuntimeException> failure) {
+
+    public RolloutPreview {
+        changes = Collections.unmodifiableSortedMap(new TreeMap<>(changes));
+        plan = List.copyOf(plan);
+    }
+
+    /** All of it, to be printed. Values are in it, except those that {@linkplain Comparison#toText() look like secrets}. */
+    @Override
+    public String toString() {
+        return changes.values().stream().map(Comparison::toText).collect(Collectors.joining())
+                + failure.map(cause -> "refused: " + cause.getMessage()).orElseGet(() -> String.join("\n", plan))
+                + "\n";
+    }
+}

@@ -1,0 +1,35 @@
+package dev.confab.rollout;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Who has settings or listeners on the keys of a namespace. Plain reads by {@code get} are not seen. An application goes by the label
+ * {@code application} of its nodes; a node without that label goes by its name. Lists are sorted. Immutable.
+ *
+ * @param readers the applications that have a setting or listener on it, for each key that has any
+ * @param unread the other keys
+ * @param missing the applications that look for it, for each key that none of their layers has
+ * @param silent the nodes that did not answer, and may read anything
+ */
+public record Usage(
+        SortedMap<String, List<String>> readers,
+        List<String> unread,
+        SortedMap<String, List<String>> missing,
+        List<String> silent) {
+
+    public Usage {
+        readers = copy(readers);
+        unread = List.copyOf(unread);
+        missing = copy(missing);
+        silent = List.copyOf(silent);
+    }
+
+    private static SortedMap<String, List<String>> copy(SortedMap<String, List<String>> byKey) {
+        SortedMap<String, List<String>> copy = new TreeMap<>(byKey);
+        copy.replaceAll((key, applications) -> List.copyOf(applications));
+        return Collections.unmodifiableSortedMap(copy);
+    }
+}

@@ -1,0 +1,165 @@
+package dev.confab.internal.gossip;
+
+import dev.confab.gossip.wire.Address;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.gossip.transport.ConnectionState;
+import dev.confab.internal.gossip.transport.Transport;
+import dev.confab.internal.gossip.transport.TransportException;
+import dev.confab.internal.gossip.wire.MalformedException;
+import dev.confab.internal.gossip.wire.WireReader;
+import dev.confab.internal.gossip.wire.WireWriter;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks many nodes one question, each directly. Nothing is sent or kept while nobody asks. Confined to the node loop.
+ *
+ * <p>A tree would spare the asker connections, but a dead inner node would hide the nodes below it, and these questions are asked when
+ * nodes may be dying.
+ */
+public final class Survey implements Steppable {
+
+    /** The first request to a node opens a connection. All at once would hold up the heartbeats that share the transport's thread. */
+    private static final int REQUESTS_PER_TICK = 32;
+
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
+
+    /** How long connections that were opened for a question wait for the next. */
+    private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final PeerId self;
+    private final Transport transport;
+    private final Executor loop;
+    private final LongSupplier nanoTime;
+    private final List<Round> sending = new ArrayList<>();
+    private final Set<Address> opened = new HashSet<>();
+    private long lastRequestNanos;
+
+    public Survey(PeerId self, Transport transport, Executor loop, LongSupplier nanoTime) {
+        this.self = self;
+        this.transport = transport;
+        this.loop = loop;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Answers the questions of that subject. The function runs on the transport's thread and must not block. */
+    public void answer(String subject, Function<WireReader, CompletableFuture<byte[]>> answerer) {
+        transport.onRequest(subject, (from, payload) -> {
+            WireReader question = WireReader.of(payload);
+            return question.readString(payload.length).equals(self.name())
+                    ? answerer.apply(question)
+                    : CompletableFuture.failedFuture(
+                            new IllegalStateException("node " + self + " has this address now"));
+        });
+    }
+
+    /**
+     * Asks those nodes, among which this one may be.
+     *
+     * @param onAnswer called on the loop; an answer for which it throws a {@link MalformedException} counts as none
+     * @return a future of the nodes whose release does not know the question. It completes on the loop, when all have answered or timed out
+     */
+    public CompletableFuture<Set<PeerId>> ask(
+            Collection<MemberView> nodes, String subject, byte[] question, BiConsumer<PeerId, byte[]> onAnswer) {
+        if (nodes.isEmpty()) {
+            return CompletableFuture.completedFuture(Set.of());
+        }
+        Round round = new Round(nodes, subject, question, onAnswer);
+        sending.add(round);
+        return round.done;
+    }
+
+    @Override
+    public void onTick() {
+        sending.forEach(Round::sendSome);
+        sending.removeIf(round -> round.unasked.isEmpty());
+        if (!opened.isEmpty() && nanoTime.getAsLong() - lastRequestNanos >= LINGER_NANOS) {
+            opened.forEach(transport::disconnect);
+            opened.clear();
+        }
+    }
+
+    @Override
+    public long nanosUntilDue() {
+        if (!sending.isEmpty()) {
+            return 0;
+        }
+        return opened.isEmpty() ? NEVER : lastRequestNanos + LINGER_NANOS - nanoTime.getAsLong();
+    }
+
+    private final class Round {
+
+        private final Queue<MemberView> unasked;
+        private final String subject;
+        private final byte[] question;
+        private final BiConsumer<PeerId, byte[]> onAnswer;
+        private final Set<PeerId> outdated = new HashSet<>();
+        private final CompletableFuture<Set<PeerId>> done = new CompletableFuture<>();
+        private int unanswered;
+
+        Round(Collection<MemberView> nodes, String subject, byte[] question, BiConsumer<PeerId, byte[]> onAnswer) {
+            this.unasked = new ArrayDeque<>(nodes);
+            this.subject = subject;
+            this.question = question;
+            this.onAnswer = onAnswer;
+            this.unanswered = nodes.size();
+        }
+
+        void sendSome() {
+            lastRequestNanos = nanoTime.getAsLong();
+            for (int i = 0; i < REQUESTS_PER_TICK && !unasked.isEmpty(); i++) {
+                send(unasked.remove());
+            }
+        }
+
+        /** Connections to voters stay open: writes may come to use them. */
+        private void send(MemberView view) {
+            Member node = view.member();
+            if (!view.isVoter()
+                    && !node.id().equals(self)
+                    && transport.state(node.address()) == ConnectionState.DISCONNECTED) {
+                opened.add(node.address());
+            }
+            byte[] payload = WireWriter.create()
+                    .writeString(node.id().name())
+                    .writeRaw(question)
+                    .toBytes();
+            transport
+                    .request(node.address(), subject, payload, ANSWER_MAX)
+                    .whenComplete((answer, failure) -> loop.execute(() -> answered(node.id(), answer, failure)));
+        }
+
+        private void answered(PeerId node, byte @Nullable [] answer, @Nullable Throwable failure) {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            try {
+                if (answer != null) {
+                    onAnswer.accept(node, answer);
+                } else if (cause instanceof TransportException e && e.kind() == TransportException.Kind.NO_HANDLER) {
+                    outdated.add(node);
+                }
+            } catch (MalformedException e) {
+                // the node counts as silent
+            } finally {
+                if (--unanswered == 0) {
+                    done.complete(outdated);
+                }
+            }
+        }
+    }
+}
