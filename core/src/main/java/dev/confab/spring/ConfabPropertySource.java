@@ -1,5 +1,6 @@
 package dev.confab.spring;
 
+import dev.confab.Confab;
 import dev.confab.LayeredMap;
 import dev.confab.watch.Delivery;
 import dev.confab.watch.Subscription;
@@ -33,6 +34,7 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
     @SuppressWarnings("ThreadLocalUsage") // a thread may be held at one revision here and not in another context
     private final ThreadLocal<Revision> pinned = new ThreadLocal<>();
 
+    private final BeanCheck beanCheck;
     private final Subscription subscription;
     private volatile String[] names = {};
 
@@ -47,8 +49,9 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
         }
     }
 
-    ConfabPropertySource(LayeredMap layers) {
+    ConfabPropertySource(Confab confab, LayeredMap layers) {
         super(NAME, layers);
+        this.beanCheck = new BeanCheck(confab, layers);
         this.subscription = layers.listen(Watch.namespace().mode(Delivery.LATEST), this::onChange);
         updateNames();
     }
@@ -91,10 +94,16 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
         }
     }
 
+    @Override
+    public void onRejected(ChangedProperties changed) {
+        beanCheck.onRejected(changed);
+    }
+
     /** Ends the calls of listeners. Reads go on. */
     @Override
     public void close() {
         subscription.close();
+        beanCheck.close();
     }
 
     private void onChange(WatchEvent event) {

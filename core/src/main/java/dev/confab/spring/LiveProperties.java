@@ -31,8 +31,9 @@ final class LiveProperties implements Live<Object>, Updatable {
     }
 
     @Override
-    public synchronized void update(ChangedProperties changed) {
+    public synchronized boolean update(ChangedProperties changed) {
         present = definition.bind();
+        return true;
     }
 
     @Override

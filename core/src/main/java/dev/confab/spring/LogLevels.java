@@ -50,11 +50,7 @@ final class LogLevels implements Updatable {
     }
 
     @Override
-    public void update(ChangedProperties changed) {
-        update();
-    }
-
-    void update() {
+    public boolean update(ChangedProperties changed) {
         ResolvableType lists = ResolvableType.forClassWithGenerics(List.class, String.class);
         Binder binder = Binder.get(environment);
         binder.bind(
@@ -62,8 +58,8 @@ final class LogLevels implements Updatable {
                         Bindable.<Map<String, List<String>>>of(ResolvableType.forClassWithGenerics(
                                 Map.class, ResolvableType.forClass(String.class), lists)))
                 .ifBound(groups::putAll);
-        Map<String, LogLevel> next = binder.bind(
-                        LEVEL, Bindable.mapOf(String.class, LogLevel.class), new LastGoodLevel())
+        LastGoodLevel lastGood = new LastGoodLevel();
+        Map<String, LogLevel> next = binder.bind(LEVEL, Bindable.mapOf(String.class, LogLevel.class), lastGood)
                 .orElse(Map.of());
         Set<String> names = new HashSet<>(present.keySet());
         names.addAll(next.keySet());
@@ -73,6 +69,7 @@ final class LogLevels implements Updatable {
             }
         }
         present = next;
+        return !lastGood.isUsed;
     }
 
     private void set(String name, @Nullable LogLevel level) {
@@ -108,10 +105,13 @@ final class LogLevels implements Updatable {
     /** Goes on with the last good level of a logger if its value is none. */
     private final class LastGoodLevel extends AbstractBindHandler {
 
+        private boolean isUsed;
+
         @Override
         public @Nullable Object onFailure(
                 ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error) {
             LOG.warn("{} keeps its old value: expected a level", name);
+            isUsed = true;
             return present.entrySet().stream()
                     .filter(logger -> LEVEL.append(ChangedProperties.nameOf(logger.getKey()))
                             .equals(name))

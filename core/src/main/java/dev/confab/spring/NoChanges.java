@@ -10,6 +10,9 @@ final class NoChanges implements PropertyChanges {
     public void listen(Consumer<Set<String>> listener) {}
 
     @Override
+    public void onRejected(ChangedProperties changed) {}
+
+    @Override
     public void atOneRevision(Runnable action) {
         action.run();
     }

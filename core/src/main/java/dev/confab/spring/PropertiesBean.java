@@ -27,10 +27,10 @@ final class PropertiesBean implements Updatable {
     }
 
     @Override
-    public void update(ChangedProperties changed) {
+    public boolean update(ChangedProperties changed) {
         if (definition.isMadeByMethod()) {
             LOG.warn("{} keeps its values until the next start, as a @Bean method makes it: {} changed", this, changed);
-            return;
+            return true;
         }
         ChangedProperties all = missed == null ? changed : changed.and(missed);
         missed = all;
@@ -45,6 +45,7 @@ final class PropertiesBean implements Updatable {
                     changed,
                     definition.type().getSimpleName());
         }
+        return missed == null;
     }
 
     private void miss(ChangedProperties changed, ConfigurationPropertyName name, RuntimeException e) {

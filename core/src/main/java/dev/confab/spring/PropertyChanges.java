@@ -21,4 +21,7 @@ interface PropertyChanges {
      * do not notice.
      */
     void atOneRevision(Runnable action);
+
+    /** A bean did not take those properties. A rollout that brought them is aborted. */
+    void onRejected(ChangedProperties changed);
 }

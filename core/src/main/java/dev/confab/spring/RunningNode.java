@@ -29,7 +29,7 @@ final class RunningNode implements AutoCloseable {
 
     private RunningNode(Confab confab, String namespace, Runnable release) {
         this.confab = confab;
-        this.properties = new ConfabPropertySource(confab.layered(namespace.split("/")));
+        this.properties = new ConfabPropertySource(confab, confab.layered(namespace.split("/")));
         this.release = release;
     }
 

@@ -8,9 +8,10 @@ interface Updatable {
     /**
      * Takes the present values, all of one revision. May run code of the application that blocks.
      *
+     * @return false if it keeps some old values because the new ones are bad
      * @throws RuntimeException if it keeps all its old values
      */
-    void update(ChangedProperties changed);
+    boolean update(ChangedProperties changed);
 
     /** What it is, for logs and as the name of its thread. Two of one name are one and the same. */
     @Override

@@ -82,11 +82,14 @@ final class UpdateRunner {
 
     private void take(ChangedProperties changed) {
         try {
-            target.update(changed);
+            if (!target.update(changed)) {
+                changes.onRejected(changed);
+            }
             rejected.clear();
         } catch (Throwable e) { // an Error too: the next change has to come through
             LOG.warn("{} keeps its old values: {}", target, BindFailure.reason(e));
             rejected.become(e);
+            changes.onRejected(changed);
         }
     }
 

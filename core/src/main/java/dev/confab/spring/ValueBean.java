@@ -17,16 +17,19 @@ record ValueBean(AutowireCapableBeanFactory beans, String beanName, Object bean,
     }
 
     @Override
-    public void update(ChangedProperties changed) {
+    public boolean update(ChangedProperties changed) {
+        boolean isTaken = true;
         for (ValuePoint point : points) {
             if (changed.isMentionedIn(point.expression())) {
                 try {
                     point.inject(beans, beanName, bean);
                 } catch (RuntimeException e) {
                     LOG.warn("{} keeps its old value of {}: {}", this, point, BindFailure.reason(e));
+                    isTaken = false;
                 }
             }
         }
+        return isTaken;
     }
 
     @Override

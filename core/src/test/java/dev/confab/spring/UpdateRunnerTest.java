@@ -25,8 +25,9 @@ final class UpdateRunnerTest {
         }
 
         @Override
-        public void update(ChangedProperties changed) {
+        public boolean update(ChangedProperties changed) {
             code.accept(changed);
+            return true;
         }
 
         @Override
