@@ -33,6 +33,7 @@ final class CommandTree {
         commands.put("history", HistoryCommand::new);
         commands.put("diff", DiffCommand::new);
         commands.put("rollback", RollbackCommand::new);
+        commands.put("rollout", RolloutCommand::new);
         commands.put("label", LabelCommand::new);
         commands.put("pending", PendingCommand::new);
         commands.put("watch", WatchCommand::new);

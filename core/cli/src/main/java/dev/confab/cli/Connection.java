@@ -18,7 +18,7 @@ import java.util.function.ToIntFunction;
  */
 record Connection(ConfabOptions options, List<String> seeds, Duration timeout) {
 
-    /** The label of nodes that are commands, by which they can be told from applications. */
+    /** The label of nodes that are commands, by which they can be told from applications; rollouts leave them out. */
     static final String LABEL = "program";
 
     static final String LABEL_VALUE = "confab-cli";

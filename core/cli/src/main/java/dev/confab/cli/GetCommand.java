@@ -2,7 +2,9 @@ package dev.confab.cli;
 
 import dev.confab.Confab;
 import dev.confab.ConfigMap;
+import dev.confab.history.Comparison;
 import dev.confab.model.VersionedValue;
+import dev.confab.rollout.RolloutStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,7 +30,17 @@ final class GetCommand extends ClusterCommand {
             return namespaces(confab);
         }
         ConfigMap map = confab.map(namespace);
+        confab.rollouts().stream()
+                .filter(this::hasCandidate)
+                .forEach(rollout -> program()
+                        .complain("some may have another value: " + SafeText.line(rollout.toString())
+                                + "; see confab rollout show " + rollout.id()));
         return key == null ? keys(map) : value(map, key);
+    }
+
+    private boolean hasCandidate(RolloutStatus rollout) {
+        Comparison changes = rollout.changes().get(namespace);
+        return changes != null && (key == null || changes.keys().contains(key));
     }
 
     private static Report namespaces(Confab confab) {

@@ -14,6 +14,14 @@ final class WriteOptions {
     @Option(names = "--as", paramLabel = "AUTHOR", description = "Who, for the history; your user name by default.")
     private String author = System.getProperty("user.name", "");
 
+    String author() {
+        return author;
+    }
+
+    String reason() {
+        return reason;
+    }
+
     ConfigMap on(ConfigMap map) {
         return map.as(author).because(reason);
     }

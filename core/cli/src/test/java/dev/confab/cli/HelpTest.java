@@ -22,6 +22,7 @@ class HelpTest {
                 "history",
                 "diff",
                 "rollback",
+                "rollout",
                 "label",
                 "pending",
                 "watch",

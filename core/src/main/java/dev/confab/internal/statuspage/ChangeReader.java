@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +23,15 @@ final class ChangeReader {
     private static final int VALUE_CHARS_MAX = 80;
     private static final String VALUE = "value";
 
+    /** Rollouts have a section of their own, and their steps would push out all else. */
+    private static final Set<String> UNLISTED = Set.of("compaction", "rollout", "candidate");
+
     private ChangeReader() {}
 
     /** Returns the first of those entries, without what Confab does by itself. */
     static List<Change> read(List<AuditEntry> entries) {
         return entries.stream()
-                .filter(entry -> entry.changes().stream()
-                        .anyMatch(change -> !change.what().equals("compaction")))
+                .filter(entry -> entry.changes().stream().anyMatch(change -> !UNLISTED.contains(change.what())))
                 .limit(CHANGES_MAX)
                 .map(ChangeReader::change)
                 .toList();
@@ -51,12 +54,12 @@ final class ChangeReader {
     /** Without the note that a value is temporary: it is among what is pending. */
     private static List<AuditChange> keys(AuditEntry entry) {
         List<AuditChange> keys = entry.changes().stream()
-                .filter(change -> !change.what().equals("expiry"))
+                .filter(change -> !change.what().equals("expiry") && !UNLISTED.contains(change.what()))
                 .toList();
         return keys.isEmpty() ? entry.changes() : keys;
     }
 
-    private static KeyChange keyChange(AuditChange change) {
+    static KeyChange keyChange(AuditChange change) {
         String step = change.before().isEmpty() ? "added" : change.after().isEmpty() ? "removed" : "changed";
         return new KeyChange(
                 change.what(),

@@ -6,6 +6,7 @@ import dev.confab.internal.statuspage.StatusReport.PendingChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 
 /** Writes what changed last and what will, each with the command that undoes or cancels it. Confined to one thread. */
 final class HtmlChanges {
@@ -41,12 +42,39 @@ final class HtmlChanges {
         if (change.refusal() != null) {
             html.add("<p class=\"bad\">Refused: {}</p>", change.refusal());
         }
-        html.add("<ul class=\"keys\">");
-        change.keys().forEach(this::addKey);
-        int more = change.keyCount() - change.keys().size();
-        html.add(more > 0 ? "<li class=\"quiet\">and " + more + " more</li></ul>" : "</ul>");
+        addKeys(change.keys(), change.keyCount());
         change.undo().forEach(command -> html.add("<p class=\"undo\">Undo: <code>{}</code></p>", command));
         html.add("</li>");
+    }
+
+    void addRollouts() {
+        if (!report.rollouts().isEmpty()) {
+            html.add("<section id=\"rollouts\"><h2>Rollouts</h2><ol>");
+            report.rollouts().forEach(this::addRollout);
+            html.add("</ol></section>");
+        }
+    }
+
+    private void addRollout(StatusReport.RolloutView rollout) {
+        html.add("<li><p><b>{} {}</b> to {}", rollout.id(), rollout.progress(), rollout.audience());
+        html.add("<span class=\"quiet\">{} {}</span></p><p>{}</p>", rollout.author(), rollout.reason(), rollout.note());
+        if (rollout.abort() != null) {
+            addKeys(rollout.keys(), rollout.keyCount());
+            html.add(
+                    "<p>Nodes ({}): {} <span class=\"quiet\">· {}</span></p>",
+                    rollout.nodeCount(),
+                    String.join(", ", rollout.nodes()),
+                    rollout.here());
+            html.add("<p class=\"undo\">Abort: <code>{}</code></p>", rollout.abort());
+        }
+        html.add("</li>");
+    }
+
+    private void addKeys(List<KeyChange> first, int count) {
+        html.add("<ul class=\"keys\">");
+        first.forEach(this::addKey);
+        int more = count - first.size();
+        html.add(more > 0 ? "<li class=\"quiet\">and " + more + " more</li></ul>" : "</ul>");
     }
 
     private void addKey(KeyChange key) {

@@ -21,6 +21,7 @@ final class HtmlPage {
         page.addHead();
         page.addProblems();
         HtmlChanges changes = new HtmlChanges(page.html, report);
+        changes.addRollouts();
         changes.addLast();
         new HtmlFleet(page.html, report).add();
         changes.addPending();

@@ -44,6 +44,7 @@ final class ReportReader {
                 clock.instant(),
                 self(),
                 Problems.of(node, voters),
+                RolloutReader.read(node.rollouts().statuses(), hasValues),
                 hasValues
                         ? recent.changes()
                         : recent.changes().stream().map(Change::withoutValues).toList(),

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param time when this was so, by this node's clock
  * @param problems what somebody has to look at, the worst first
+ * @param rollouts the first of the open ones, and the last that ended
  * @param changes the last ones, newest first
  * @param historyNote why there are no changes, or fewer than there could be; null if there is nothing to say
  * @param voters who votes, by name
@@ -19,6 +20,7 @@ record StatusReport(
         Instant time,
         Self self,
         List<Problem> problems,
+        List<RolloutView> rollouts,
         List<Change> changes,
         @Nullable String historyNote,
         Fleet fleet,
@@ -45,6 +47,28 @@ record StatusReport(
             long revision,
             @Nullable Long viewAgeMillis,
             @Nullable String leader) {}
+
+    /**
+     * A rollout.
+     *
+     * @param keys the first of its candidates
+     * @param nodes the first of the nodes that are to have them
+     * @param here why this node has them or not
+     * @param abort the command that takes them back; null after its end
+     */
+    record RolloutView(
+            String id,
+            String progress,
+            String audience,
+            String author,
+            String reason,
+            String note,
+            List<KeyChange> keys,
+            int keyCount,
+            List<String> nodes,
+            int nodeCount,
+            String here,
+            @Nullable String abort) {}
 
     /** Something to act on, and what to do. */
     record Problem(String what, String whatToDo) {}

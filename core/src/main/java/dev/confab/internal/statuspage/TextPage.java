@@ -5,6 +5,7 @@ import dev.confab.internal.statuspage.StatusReport.KeyChange;
 import dev.confab.internal.statuspage.StatusReport.NamespaceKeys;
 import dev.confab.internal.statuspage.StatusReport.RevisionShare;
 import java.time.Duration;
+import java.util.List;
 
 /** Writes a report for terminals. Confined to one thread. */
 final class TextPage {
@@ -22,6 +23,7 @@ final class TextPage {
         TextPage page = new TextPage(report);
         page.line(report.self().node() + " in cluster " + report.self().cluster() + ": " + Summary.of(report));
         page.addProblems();
+        page.addRollouts();
         page.addChanges();
         page.addFleet();
         page.addPending();
@@ -49,11 +51,36 @@ final class TextPage {
         if (change.refusal() != null) {
             line("    refused: " + change.refusal());
         }
-        change.keys().forEach(key -> line("    " + sentence(key)));
-        if (change.keyCount() > change.keys().size()) {
-            line("    and " + (change.keyCount() - change.keys().size()) + " more");
-        }
+        addKeys(change.keys(), change.keyCount());
         change.undo().forEach(command -> line("    undo: " + command));
+    }
+
+    private void addRollouts() {
+        if (!report.rollouts().isEmpty()) {
+            title("ROLLOUTS");
+            report.rollouts().forEach(this::addRollout);
+        }
+    }
+
+    private void addRollout(StatusReport.RolloutView rollout) {
+        line("  " + rollout.id() + "  " + rollout.progress() + "  to " + rollout.audience() + "  " + rollout.author()
+                + (rollout.reason().isEmpty() ? "" : ": " + rollout.reason()));
+        if (!rollout.note().isEmpty()) {
+            line("    " + rollout.note());
+        }
+        if (rollout.abort() != null) {
+            addKeys(rollout.keys(), rollout.keyCount());
+            line("    nodes (" + rollout.nodeCount() + "): " + String.join(", ", rollout.nodes()));
+            line("    " + rollout.here());
+            line("    abort: " + rollout.abort());
+        }
+    }
+
+    private void addKeys(List<KeyChange> first, int count) {
+        first.forEach(key -> line("    " + sentence(key)));
+        if (count > first.size()) {
+            line("    and " + (count - first.size()) + " more");
+        }
     }
 
     private static String sentence(KeyChange key) {

@@ -9,6 +9,8 @@ import dev.confab.ConfabOptions;
 import dev.confab.ConfigMap;
 import dev.confab.format.ConfigFormat;
 import dev.confab.model.ImportMode;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.Step;
 import dev.confab.settings.Setting;
 import dev.confab.testing.TestCluster;
 import java.io.IOException;
@@ -63,6 +65,25 @@ final class StatusPageTest {
         assertThat(http.get("/", BROWSER)).contains("text/html", "<h1>node", "app", "alice", "OPS-77");
         assertThat(http.get("/")).contains("text/plain", "NO PROBLEMS", "alice: OPS-77");
         assertThat(http.get("/status.json")).contains("application/json", "\"reason\":\"OPS-77\"");
+    }
+
+    @Test
+    void shouldShowARolloutAndWhyThisNodeDoesNotHaveIt() throws IOException {
+        String id = confab.rollout()
+                .put("app", "banner", "<blink>")
+                .put("app", "db.password", "hunter3")
+                .to(Audience.nodes().label("stage", "canary"))
+                .steps(Step.nodes(1))
+                .start()
+                .join();
+
+        assertThat(http.get("/", BROWSER))
+                .contains("<ins>&lt;blink&gt;</ins>", "confab rollout abort " + id)
+                .doesNotContain("hunter3");
+        assertThat(http.get("/"))
+                .contains("running, before the first step", "it is not among the nodes with stage=canary");
+        confab.rollout(id).abort("enough").join();
+        assertThat(http.get("/status.json")).contains("by node: enough");
     }
 
     @Test

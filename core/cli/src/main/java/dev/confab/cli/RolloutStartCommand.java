@@ -1,0 +1,135 @@
+package dev.confab.cli;
+
+import dev.confab.Confab;
+import dev.confab.Rollout;
+import dev.confab.history.Comparison;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.RolloutPreview;
+import dev.confab.rollout.Step;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "start",
+        description = "Starts a rollout and prints its id. It goes on without this command.",
+        footer = {
+            "",
+            "Examples:",
+            "  confab rollout start prod/acme/orders http.timeout=300ms --steps 1,10%%,50%% --observe 5m",
+            "  confab rollout start prod/acme/orders login.new=true --requests --label tier=beta --steps 100%% --paused"
+        })
+final class RolloutStartCommand extends ClusterCommand {
+
+    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    private String namespace = "";
+
+    @Parameters(index = "1..*", arity = "0..*", paramLabel = "KEY=VALUE", description = "The keys to set.")
+    private List<String> values = List.of();
+
+    @Option(names = "--remove", paramLabel = "KEY", description = "A key to remove; may be repeated.")
+    private List<String> removed = List.of();
+
+    @Option(
+            names = "--steps",
+            required = true,
+            split = ",",
+            paramLabel = "STEP",
+            description = "Numbers of nodes, or shares: 1,10%%,50%%.")
+    private List<String> steps = List.of();
+
+    @Option(
+            names = "--observe",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "How long all must stay well at each step; 5m by default.")
+    private @Nullable Duration observation;
+
+    @Option(names = "--requests", description = "For requests within all nodes, not for nodes.")
+    private boolean isForRequests;
+
+    @Option(
+            names = "--label",
+            paramLabel = "NAME=VALUE",
+            description = "Only for those with that label; may be repeated.")
+    private List<String> labels = List.of();
+
+    @Option(names = "--paused", description = "Stay at the first step until it is advanced or resumed.")
+    private boolean isPaused;
+
+    @Option(names = "--preview", description = "Show what would happen and write nothing.")
+    private boolean isPreview;
+
+    @Mixin
+    private WriteOptions writeOptions = new WriteOptions();
+
+    @Override
+    Report run(Confab confab) {
+        if (values.isEmpty() && removed.isEmpty()) {
+            throw new IllegalArgumentException("a rollout must have keys: give KEY=VALUE or --remove KEY");
+        }
+        Rollout rollout = confab.rollout().as(writeOptions.author()).because(writeOptions.reason());
+        rollout.to(audience()).steps(steps.stream().map(Step::parse).toArray(Step[]::new));
+        values.stream()
+                .map(RolloutStartCommand::pair)
+                .forEach(pair -> rollout.put(namespace, pair.getKey(), pair.getValue()));
+        removed.forEach(key -> rollout.remove(namespace, key));
+        if (observation != null) {
+            rollout.observe(observation);
+        }
+        if (isPaused) {
+            rollout.paused();
+        }
+        if (isPreview) {
+            return preview(rollout.preview());
+        }
+        String id = await(rollout.start());
+        return Report.done(id + "\n", Json.object("id", id));
+    }
+
+    private Audience audience() {
+        Audience audience = isForRequests ? Audience.requests() : Audience.nodes();
+        for (String label : labels) {
+            Map.Entry<String, String> pair = pair(label);
+            audience = audience.label(pair.getKey(), pair.getValue());
+        }
+        return audience;
+    }
+
+    private static Map.Entry<String, String> pair(String text) {
+        int equals = text.indexOf('=');
+        if (equals < 0) {
+            throw new IllegalArgumentException(
+                    "a name and its value must be joined by =, found " + SafeText.line(text));
+        }
+        return Map.entry(text.substring(0, equals), text.substring(equals + 1));
+    }
+
+    private static Report preview(RolloutPreview preview) {
+        Collection<Comparison> changes = preview.changes().values();
+        Optional<String> refusal = preview.failure().map(Failure::message);
+        String plan =
+                preview.plan().stream().map(line -> SafeText.line(line) + "\n").collect(Collectors.joining());
+        return new Report(
+                refusal.isEmpty() ? ExitCode.DONE : ExitCode.REFUSED,
+                Differences.text(changes) + (refusal.isEmpty() ? plan : ""),
+                refusal.map(text -> text + "\n").orElse(""),
+                Json.object(
+                        "accepted",
+                        refusal.isEmpty(),
+                        "changes",
+                        Differences.json(changes),
+                        "refusal",
+                        refusal,
+                        "plan",
+                        preview.plan()));
+    }
+}
