@@ -54,6 +54,7 @@ public final class Main {
         Map<String, Harness> all = new LinkedHashMap<>();
         all.put("read", new Reads());
         all.put("setting", new SettingReads());
+        all.put("subject", new SubjectReads());
         all.put("rebind", new Rebinds());
         all.put("change", new SettingChange());
         all.put("heap", new EntryHeap());

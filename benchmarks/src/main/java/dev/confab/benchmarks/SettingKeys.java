@@ -3,7 +3,10 @@ package dev.confab.benchmarks;
 import dev.confab.Confab;
 import dev.confab.ConfigMap;
 import dev.confab.LayeredMap;
+import dev.confab.Rollout;
 import dev.confab.model.ImportMode;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.Step;
 import dev.confab.settings.Setting;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -71,6 +74,13 @@ final class SettingKeys implements AutoCloseable {
     @SuppressWarnings({"unchecked", "rawtypes"}) // generic arrays cannot be made any other way
     Setting<String>[] handles(String[] lookups) {
         return Arrays.stream(lookups).map(this::handle).toArray(Setting[]::new);
+    }
+
+    /** Gives all keys of the namespace a candidate for half of that audience. */
+    void rollOut(Audience audience) {
+        Rollout rollout = confab.rollout().to(audience).steps(Step.percent(50)).paused();
+        plain.keySet().forEach(key -> rollout.put(LocalCluster.NAMESPACE, key, "candidate for " + key));
+        rollout.start().join();
     }
 
     private void change(String[] keys, long number) {

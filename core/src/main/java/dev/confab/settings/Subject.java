@@ -2,7 +2,7 @@ package dev.confab.settings;
 
 import dev.confab.internal.settings.SettingValue;
 import dev.confab.internal.state.rollout.AudienceHash;
-import java.util.Arrays;
+import dev.confab.internal.state.rollout.LabelHashes;
 import java.util.Objects;
 
 /**
@@ -11,19 +11,17 @@ import java.util.Objects;
  */
 public final class Subject {
 
-    private static final long[] NONE = {};
-
     private final long idHash;
-    private final long[] labelHashes;
+    private final LabelHashes labelHashes;
 
-    private Subject(long idHash, long[] labelHashes) {
+    private Subject(long idHash, LabelHashes labelHashes) {
         this.idHash = idHash;
         this.labelHashes = labelHashes;
     }
 
     /** The subject with that id, without labels. */
     public static Subject of(String id) {
-        return new Subject(AudienceHash.of(Objects.requireNonNull(id, "id")), NONE);
+        return new Subject(AudienceHash.of(Objects.requireNonNull(id, "id")), LabelHashes.NONE);
     }
 
     /** The same as the one with that number as its text. */
@@ -33,10 +31,8 @@ public final class Subject {
 
     /** Returns this subject with one more label. A name may have several values, as a user has several roles. */
     public Subject with(String name, String value) {
-        long[] more = Arrays.copyOf(labelHashes, labelHashes.length + 1);
-        more[labelHashes.length] =
-                AudienceHash.ofLabel(Objects.requireNonNull(name, "name"), Objects.requireNonNull(value, "value"));
-        return new Subject(idHash, more);
+        return new Subject(
+                idHash, labelHashes.with(Objects.requireNonNull(name, "name"), Objects.requireNonNull(value, "value")));
     }
 
     <T> T choose(SettingValue<T> values) {

@@ -55,6 +55,12 @@ final class StepPlanner {
         voters.members()
                 .forEach(member -> (included.contains(member) || newVoters.contains(member) ? admitted : excluded)
                         .add(member.name()));
+        // A former voter may be below the threshold, and waits for its turn all the same.
+        others.stream()
+                .filter(node -> !followers.contains(node) && !newVoters.contains(node))
+                .map(PeerId::name)
+                .filter(before.excludedVoters()::contains)
+                .forEach(excluded::add);
         return new Admission(threshold, admitted, excluded, have + followers.size() + newVoters.size());
     }
 }

@@ -1,6 +1,7 @@
 package dev.confab.internal.settings;
 
 import dev.confab.internal.state.rollout.Candidates;
+import dev.confab.internal.state.rollout.LabelHashes;
 import dev.confab.internal.state.rollout.RequestFilter;
 import dev.confab.settings.Origin;
 import dev.confab.settings.Reading;
@@ -8,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All that a setting shows at one moment: its value, and what requests in rollouts get instead. Each combination of these rollouts has
@@ -15,14 +17,15 @@ import java.util.function.IntFunction;
  */
 public final class SettingValue<T> {
 
-    private static final RequestFilter[] NO_FILTERS = {};
     private static final Object[] NO_VARIANTS = {};
 
     private final T value;
     private final Origin origin;
     private final List<Candidates> forNode;
     private final List<Candidates> forRequests;
-    private final RequestFilter[] filters;
+    private final @Nullable RequestFilter onlyFilter; // with the next: the short way for a setting in one rollout
+    private final T onlyCandidate;
+
     private final Object[] variants;
 
     private SettingValue(
@@ -31,10 +34,9 @@ public final class SettingValue<T> {
         this.origin = reading.origin();
         this.forNode = forNode;
         this.forRequests = forRequests;
-        this.filters = forRequests.isEmpty()
-                ? NO_FILTERS
-                : forRequests.stream().map(Candidates::filter).toArray(RequestFilter[]::new);
         this.variants = variants;
+        this.onlyFilter = forRequests.size() == 1 ? forRequests.get(0).filter() : null;
+        this.onlyCandidate = onlyFilter == null ? value : variant(1);
     }
 
     /** A value that no rollout concerns. */
@@ -59,15 +61,19 @@ public final class SettingValue<T> {
     }
 
     /** The value for the subject with these hashes. */
-    public T valueFor(long idHash, long[] labelHashes) {
-        if (filters == NO_FILTERS) {
-            return value;
+    public T valueFor(long idHash, LabelHashes labelHashes) {
+        if (onlyFilter != null) {
+            return onlyFilter.admits(idHash, labelHashes) ? onlyCandidate : value;
         }
-        int number = filters[0].admit(idHash, labelHashes);
-        for (int i = 1; i < filters.length; i++) {
-            number |= filters[i].admit(idHash, labelHashes) << i;
+        return variants == NO_VARIANTS ? value : variant(variantFor(idHash, labelHashes));
+    }
+
+    private int variantFor(long idHash, LabelHashes labelHashes) {
+        int number = 0;
+        for (int i = 0; i < forRequests.size(); i++) {
+            number |= forRequests.get(i).filter().admits(idHash, labelHashes) ? 1 << i : 0;
         }
-        return variant(number);
+        return number;
     }
 
     @SuppressWarnings("unchecked") // withVariants puts in nothing else

@@ -22,7 +22,7 @@ public final class AudienceHash {
         return StableHash.mixed(StableHash.of(StableHash.SEED, name));
     }
 
-    public static long ofLabel(String name, String value) {
+    static long ofLabel(String name, String value) {
         return StableHash.mixed(StableHash.of(of(name), value));
     }
 
