@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.Rollout;
 import dev.confab.model.Limit;
 import dev.confab.model.RulesUpgradeRequiredException;
+import dev.confab.rollout.Step;
 import dev.confab.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,6 +35,9 @@ final class ReleasedRulesTest {
             assertThatThrownBy(() -> confab.changeLimit(Limit.VALUE_BYTES, 5).join())
                     .hasCauseInstanceOf(RulesUpgradeRequiredException.class)
                     .hasMessageContaining("call upgradeRules()");
+
+            Rollout rollout = confab.rollout().put("free", "a", "1").steps(Step.nodes(1));
+            assertThatThrownBy(() -> rollout.start().join()).hasCauseInstanceOf(RulesUpgradeRequiredException.class);
 
             CompletableFuture.allOf(confab.upgradeRules(), confab.upgradeRules())
                     .join();

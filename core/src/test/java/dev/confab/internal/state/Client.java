@@ -2,9 +2,13 @@ package dev.confab.internal.state;
 
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.internal.state.codec.RequestCodec;
+import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
 import dev.confab.model.RequestId;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.Step;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +21,7 @@ public final class Client {
     public static final Instant NOON = Instant.parse("2026-11-22T12:00:00Z");
     static final Epoch EPOCH = new Epoch(1, 0x0123456789abcdefL);
     static final UUID CLUSTER = new UUID(0x1111222233334444L, 0x5555666677778888L);
-    static final String SHOP = "prod/acme/shop";
+    public static final String SHOP = "prod/acme/shop";
 
     public final StateMachine machine;
     private final long origin;
@@ -32,7 +36,7 @@ public final class Client {
         return founded(Limits.DEFAULT);
     }
 
-    static Client founded(Limits limits) {
+    public static Client founded(Limits limits) {
         Client client = new Client(new StateMachine(), 7);
         client.send(new Command.Found(CLUSTER, EPOCH, limits));
         return client;
@@ -47,7 +51,7 @@ public final class Client {
                 command);
     }
 
-    Applied send(Command command) {
+    public Applied send(Command command) {
         return send(request(command));
     }
 
@@ -87,6 +91,14 @@ public final class Client {
 
     Namespace shop() {
         return machine.state().namespace(SHOP);
+    }
+
+    /** Starts a rollout to one node, then half of them. */
+    static Command.StartRollout rollout(Operation... operations) {
+        return new Command.StartRollout(
+                new RolloutPlan(Audience.nodes(), List.of(Step.nodes(1), Step.percent(50)), Duration.ofMinutes(5)),
+                List.of(operations),
+                false);
     }
 
     static Command.Update update(Operation... operations) {

@@ -108,6 +108,22 @@ class GoldenTest {
     }
 
     @Test
+    void shouldWriteAndDecideWhatCameWithTheThirdRulesAsEver() {
+        assertGolden("rules-3.hex", Samples.thirdRules().stream());
+    }
+
+    @Test
+    void shouldReadWhatCameWithTheThirdRules() {
+        List<byte[]> all = golden("rules-3.hex");
+        byte[] machine = all.get(all.size() - 1);
+
+        for (int i = 0; i < all.size() - 1; i += 2) {
+            assertThat(RequestCodec.encode(RequestCodec.decode(all.get(i)))).isEqualTo(all.get(i));
+        }
+        assertThat(StateMachineCodec.encode(StateMachineCodec.decode(machine))).isEqualTo(machine);
+    }
+
+    @Test
     void shouldReadStatesOfEarlierReleases() {
         byte[] state = golden("state.hex").get(0);
         byte[] machine = golden("state-machine.hex").get(0);

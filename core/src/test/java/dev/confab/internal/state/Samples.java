@@ -4,11 +4,16 @@ import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.state.codec.DecisionCodec;
 import dev.confab.internal.state.codec.RequestCodec;
 import dev.confab.internal.state.codec.StateMachineCodec;
+import dev.confab.internal.state.rollout.Admission;
+import dev.confab.internal.state.rollout.RolloutAction;
+import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
 import dev.confab.model.Outcome;
 import dev.confab.model.RequestId;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.Step;
 import dev.confab.schema.Violation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,6 +108,34 @@ final class Samples {
                         client.request(new Command.ChangeLimits(new TreeMap<>(Map.of(Limit.VALUE_BYTES, 300L))))),
                 part.toBytes(),
                 StateMachineCodec.encode(client.machine));
+    }
+
+    /** Requests that came with version 3 of the rules, each followed by the chain after it, and at last the state machine. */
+    static List<byte[]> thirdRules() {
+        Client client = new Client(new StateMachine(), 7);
+        Operation put = new Operation.Put(Client.SHOP, "grün", "😀");
+        RolloutPlan beta = new RolloutPlan(
+                Audience.requests().label("tier", "beta"), List.of(Step.percent(0.5)), Duration.ofSeconds(1));
+        List<byte[]> all = new ArrayList<>();
+        for (Command command : List.of(
+                new Command.Found(Client.CLUSTER, Client.EPOCH, Limits.DEFAULT, 3),
+                Client.rollout(put, new Operation.Remove("test", "b")),
+                new Command.AdmitNodes("r2", 2, new Admission(300, List.of("b"), List.of("a", "c"), 2)),
+                Client.rollout(put),
+                new Command.ControlRollout("r2", RolloutAction.ADVANCE, 3, "well"),
+                Command.ControlRollout.byHand("r2", RolloutAction.PROMOTE),
+                new Command.Checked(
+                        new Command.StartRollout(beta, List.of(new Operation.Remove(Client.SHOP, "grün")), true),
+                        List.of(),
+                        false),
+                Client.update(put))) {
+            Request request = client.request(command);
+            client.send(request);
+            all.add(RequestCodec.encode(request));
+            all.add(client.machine.state().head().chain().bytes());
+        }
+        all.add(StateMachineCodec.encode(client.machine));
+        return all;
     }
 
     private static Command importOfNothing() {

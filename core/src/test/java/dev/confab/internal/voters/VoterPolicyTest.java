@@ -44,6 +44,20 @@ final class VoterPolicyTest {
     }
 
     @Test
+    void shouldGiveNoVoteToANodeInARollout() {
+        sees("b", NOW);
+        sees("c", PATIENCE);
+        sees("d", NOW);
+        sees("e", NOW);
+        inRollouts.add(PeerId.of("d"));
+        assertThat(next()).contains(new VoterChange.Add(id("e")));
+
+        follows("d");
+        caughtUp.add(id("d"));
+        assertThat(next()).contains(new VoterChange.Remove(id("d")));
+    }
+
+    @Test
     void shouldLeaveAGroupAloneThatIsAsItShouldBe() {
         sees("b", NOW);
         sees("c", NOW);

@@ -58,6 +58,16 @@ final class VoterReconcilerTest {
     }
 
     @Test
+    void shouldKeepAVoterWithoutWhichARolloutCouldKillTheQuorum() {
+        inRollouts.add(PeerId.of("b"));
+
+        CompletableFuture<Void> demoted = voterReconciler.carryOut(
+                ledger, new VoterChangeRequest(VoterChangeRequest.Kind.DEMOTE, PeerId.of("c")), nowNanos);
+
+        assertThat(demoted).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("half of the voters");
+    }
+
+    @Test
     void shouldTakeOneStepAtATime() {
         tick();
         tick();

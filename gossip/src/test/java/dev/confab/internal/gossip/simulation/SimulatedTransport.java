@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** A transport whose messages cross a {@link Network} in virtual time, by connections and as datagrams alike. */
-final class SimulatedTransport implements Transport {
+class SimulatedTransport implements Transport {
 
     private final Hello self;
     private final Post post;

@@ -1,0 +1,179 @@
+package dev.confab.internal.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.confab.gossip.wire.Address;
+import dev.confab.internal.gossip.Steppable;
+import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.rollout.RolloutAction;
+import dev.confab.internal.watch.ManualExecutor;
+import dev.confab.replica.BoundExceededException;
+import dev.confab.rollout.Audience;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node that has to look after itself: no leader aborts here. Virtual time. */
+final class CandidateTrialsTest {
+
+    private static final long SECOND = 1_000_000_000;
+
+    @TempDir
+    private Path directory;
+
+    private final ManualExecutor disk = new ManualExecutor();
+    private final ManualExecutor checkThreads = new ManualExecutor();
+    private SteppedNode node;
+    private HealthChecks checks;
+    private CandidateTrials trials;
+    private long now;
+
+    @Test
+    void shouldShowCandidatesOnlyOnceTheDiskKnowsOfThem() {
+        create();
+        CompletableFuture<Void> taken = trials.follow(now);
+        assertThat(hasCandidate()).isFalse();
+
+        run(1);
+
+        assertThat(taken).isDone();
+        assertThat(hasCandidate()).isTrue();
+        assertThat(directory.resolve("trials")).hasContent("confab trials 1\nr2 1\n");
+    }
+
+    @Test
+    void shouldNotWaitLongForADiskThatHangs() {
+        create();
+        trials.onTick(0);
+
+        trials.onTick(2 * SECOND);
+
+        assertThat(hasCandidate()).isTrue();
+    }
+
+    @Test
+    void shouldStartWithoutCandidatesAfterTwoDeaths() {
+        start();
+        run(59);
+        start();
+        assertThat(hasCandidate()).isTrue();
+        assertThat(trial().fault()).isEqualTo(Trial.DIED);
+
+        run(59);
+        start();
+
+        assertThat(hasCandidate()).isFalse();
+        assertThat(trials.problem()).get().asString().contains("died twice");
+    }
+
+    @Test
+    void shouldBlameNeitherALaterDeathNorAClose() {
+        start();
+        run(61);
+        start();
+        trials.close();
+        disk.runAll();
+
+        start();
+
+        assertThat(trial().fault()).isEmpty();
+    }
+
+    @Test
+    void shouldReturnToTheStableValuesIfNoAbortComes() {
+        start();
+        trials.report("r2", "a listener threw");
+
+        run(10);
+        assertThat(hasCandidate()).isTrue();
+        run(2);
+        assertThat(hasCandidate()).isFalse();
+        start();
+        assertThat(hasCandidate()).isFalse();
+    }
+
+    @Test
+    void shouldCountOnlyTimeThatTheChecksCovered() {
+        start();
+        checks.add("db", () -> true);
+        run(5);
+
+        for (int i = 0; i < 11; i++) {
+            assertThat(trial().fault()).isEmpty();
+            trials.onTick(now += SECOND);
+        }
+
+        assertThat(trial().wellNanos()).isEqualTo(3 * SECOND);
+        assertThat(trial().fault()).isEqualTo("check db did not return within 10s");
+    }
+
+    @Test
+    void shouldSleepAndRunNoChecksAfterTheEnd() {
+        start();
+        checks.add("db", () -> true);
+
+        node.control("r2", RolloutAction.ABORT);
+        trials.onTick(now);
+
+        assertThat(checkThreads.size()).isZero();
+        assertThat(trials.nanosUntilDue(now)).isEqualTo(Steppable.NEVER);
+    }
+
+    @Test
+    void shouldLeaveTheFileOfALaterReleaseAlone() throws IOException {
+        Files.writeString(directory.resolve("trials"), "confab trials 2\nr2 2\n");
+
+        start();
+
+        assertThat(hasCandidate()).isTrue();
+        assertThat(directory.resolve("trials")).hasContent("confab trials 2\nr2 2\n");
+    }
+
+    @Test
+    void shouldBoundTheChecks() {
+        create();
+        IntStream.range(0, HealthChecks.CHECKS_MAX).forEach(i -> checks.add("db", () -> true));
+
+        assertThatThrownBy(() -> checks.add("db", () -> true)).isInstanceOf(BoundExceededException.class);
+    }
+
+    /** A new process on the same directory, with an open rollout. */
+    private void create() {
+        node = new SteppedNode();
+        node.send(SteppedNode.start(Audience.requests(), List.of(new Operation.Put("app", "a", "1"))));
+        checks = new HealthChecks(checkThreads);
+        trials = new CandidateTrials(
+                new Member(SteppedNode.NAME, new Address("n", 1), 1),
+                new CandidateTrials.Host(node.overlay, revision -> true, disk),
+                new TrialsFile(directory),
+                checks);
+    }
+
+    private void start() {
+        create();
+        trials.start(now);
+    }
+
+    private void run(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            disk.runAll();
+            checkThreads.runAll();
+            trials.onTick(now += SECOND);
+        }
+    }
+
+    private Trial trial() {
+        return trials.find("r2").orElseThrow();
+    }
+
+    private boolean hasCandidate() {
+        return !node.overlay.state().candidates().isEmpty();
+    }
+}

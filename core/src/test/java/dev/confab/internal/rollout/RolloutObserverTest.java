@@ -1,0 +1,164 @@
+package dev.confab.internal.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.gossip.membership.MemberState;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.state.rollout.RolloutAction;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.Step;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Three voters and 37 followers; each step is observed for a minute. */
+final class RolloutObserverTest {
+
+    private SimulatedRollout fleet =
+            new SimulatedRollout(3, 37, Audience.nodes(), Step.nodes(1), Step.percent(10), Step.percent(50));
+
+    @Test
+    void shouldObserveEachStepAgainUnderANewLeader() {
+        for (int nodes : List.of(1, 4, 20)) {
+            fleet.run(55);
+            String before = fleet.summary();
+            fleet.term++;
+            fleet.run(SimulatedRollout.OBSERVED_SECONDS);
+
+            assertThat(fleet.holders()).hasSize(nodes);
+            assertThat(fleet.summary()).isEqualTo(before);
+            fleet.run(1);
+        }
+
+        assertThat(fleet.summary()).isEqualTo("promoted, step 3 of 3 (50%); 20 nodes stayed well for 1m at step 3");
+    }
+
+    @Test
+    void shouldAbortUnderANewLeaderForANodeThatDiedWhileNobodyLed() {
+        PeerId canary = canary();
+        fleet.hasLeader = false;
+        fleet.stop(canary, MemberState.DEAD);
+        fleet.run(600);
+
+        fleet.hasLeader = true;
+        fleet.term++;
+        fleet.run(1);
+
+        assertThat(fleet.summary())
+                .isEqualTo("aborted, step 1 of 3 (1 node); node " + canary + ": it died after it took the candidates");
+    }
+
+    @Test
+    void shouldIgnoreNodesThatWereDeadBeforeAndThoseOfOlderReleases() {
+        for (int i = 0; i < 50; i++) {
+            fleet.stop(fleet.join("dead-" + i, Map.of()), MemberState.DEAD);
+            fleet.outdated.add(fleet.join("old-" + i, Map.of()));
+        }
+
+        fleet.run(200);
+
+        assertThat(fleet.summary()).startsWith("promoted").contains("20 nodes");
+    }
+
+    @Test
+    void shouldStayWhilePausedAndStillAbort() {
+        canary();
+        fleet.control(RolloutAction.PAUSE);
+        fleet.run(600);
+        assertThat(fleet.summary()).startsWith("paused, step 1");
+
+        fleet.findings = (node, well) -> new NodeReport.Finding(true, 0, 0, "check db failed");
+        fleet.run(1);
+
+        assertThat(fleet.summary()).startsWith("aborted").endsWith("check db failed");
+    }
+
+    @Test
+    void shouldAbortAtTheSecondRestart() {
+        PeerId canary = canary();
+
+        fleet.starts.put(canary, 1L);
+        fleet.run(1);
+        assertThat(fleet.summary()).startsWith("running");
+        fleet.starts.put(canary, 2L);
+        fleet.run(1);
+        assertThat(fleet.summary()).startsWith("aborted").contains("restarted");
+    }
+
+    @Test
+    void shouldWaitForASilentNodeAndThenPause() {
+        fleet.silent.add(canary());
+
+        fleet.run(149);
+        assertThat(fleet.summary()).startsWith("running, step 1");
+        fleet.run(1);
+        assertThat(fleet.summary()).startsWith("paused, step 1").contains("does not answer");
+    }
+
+    @Test
+    void shouldPauseIfTheCandidatesAreNotApplied() {
+        fleet.findings = (node, well) -> NodeReport.Finding.without(true);
+
+        fleet.run(600);
+
+        assertThat(fleet.summary()).startsWith("paused, step 1").contains("has not applied");
+    }
+
+    @Test
+    void shouldReplaceANodeThatLeftOnlyWhenItIsResumed() {
+        fleet.stop(canary(), MemberState.LEFT);
+        fleet.run(600);
+        assertThat(fleet.summary()).startsWith("paused, step 1").contains("0 of 1 node stayed");
+        assertThat(fleet.holders()).hasSize(1);
+
+        fleet.control(RolloutAction.RESUME);
+        fleet.run(200);
+
+        assertThat(fleet.summary()).startsWith("promoted");
+    }
+
+    @Test
+    void shouldNotPromoteWhatNoReaderHasTried() {
+        fleet.findings = (node, well) -> new NodeReport.Finding(fleet.voters.contains(node), well.wellNanos(), 0, "");
+
+        fleet.run(600);
+
+        assertThat(fleet.summary()).startsWith("paused, step 3").contains("only nodes without the candidates");
+    }
+
+    @Test
+    void shouldPauseIfNobodyCanTakeIt() {
+        fleet = new SimulatedRollout(1, 0, Audience.nodes(), Step.percent(100));
+        fleet.join("cli", Map.of("program", "confab-cli"));
+
+        fleet.run(31);
+
+        assertThat(fleet.summary()).startsWith("paused, before the first step; none of the nodes");
+    }
+
+    @Test
+    void shouldAbortIfARecoveryMadeACanaryTheOnlyVoter() {
+        PeerId canary = canary();
+
+        fleet.voters.clear();
+        fleet.voters.add(canary);
+        fleet.run(1);
+
+        assertThat(fleet.summary()).startsWith("aborted").contains("majority");
+    }
+
+    @Test
+    void shouldNeedARequestAtEachStep() {
+        fleet = new SimulatedRollout(3, 0, Audience.requests(), Step.percent(1), Step.percent(50));
+        fleet.findings = (node, well) -> new NodeReport.Finding(true, well.wellNanos(), 1, "");
+
+        fleet.run(600);
+
+        assertThat(fleet.summary()).startsWith("paused, step 2").contains("no request");
+    }
+
+    private PeerId canary() {
+        fleet.run(2);
+        return fleet.holders().get(0);
+    }
+}

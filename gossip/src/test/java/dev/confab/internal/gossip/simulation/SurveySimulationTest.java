@@ -1,0 +1,142 @@
+package dev.confab.internal.gossip.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.gossip.wire.Address;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.Steppable;
+import dev.confab.internal.gossip.Stepper;
+import dev.confab.internal.gossip.Survey;
+import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.gossip.transport.ConnectionState;
+import dev.confab.internal.gossip.transport.RequestHandler;
+import dev.confab.internal.gossip.transport.TransportException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** One node asks 1,000, of which one in fifty is silent. Each way takes 1 to 50 ms, and a connection three round trips. */
+final class SurveySimulationTest {
+
+    private static final int NODES = 1_000;
+    private static final int HANDSHAKE_TRIPS = 3;
+    private static final int ANSWER_BYTES = 4_096;
+
+    private final Network network = new Network(
+            NODES + 1,
+            Conditions.latency(Duration.ofMillis(1), Duration.ofMillis(50)).bytesPerSecond(12_500_000),
+            0,
+            new Random(1));
+    private final Map<Integer, RequestHandler> handlers = new HashMap<>();
+    private final Set<Address> connected = new HashSet<>();
+    private final Set<PeerId> answered = new HashSet<>();
+    private final Survey asker = survey(0, "asker");
+    private int requests;
+
+    /** Requests of node 0; a node's port is its number and one. */
+    private final class Requests extends SimulatedTransport {
+        private final int number;
+
+        Requests(int number) {
+            super(null, null);
+            this.number = number;
+        }
+
+        @Override
+        public void onRequest(String subject, RequestHandler handler) {
+            handlers.put(number, handler);
+        }
+
+        @Override
+        public CompletableFuture<byte[]> request(Address to, String subject, byte[] payload, Duration deadline) {
+            requests++;
+            int node = to.port() - 1;
+            CompletableFuture<byte[]> answer = new CompletableFuture<>();
+            network.at(
+                    network.now() + deadline.toNanos(),
+                    () -> answer.completeExceptionally(new TransportException(TransportException.Kind.UNANSWERED, "")));
+            roundTrips(node, 1 + (connected.add(to) ? HANDSHAKE_TRIPS : 0), () -> {
+                if (handlers.containsKey(node)) {
+                    handlers.get(node).onRequest(null, payload).thenAccept(answer::complete);
+                } else {
+                    answer.completeExceptionally(new TransportException(TransportException.Kind.NO_HANDLER, ""));
+                }
+            });
+            return answer;
+        }
+
+        private void roundTrips(int node, int count, Runnable then) {
+            Runnable back = count == 1 ? then : () -> roundTrips(node, count - 1, then);
+            network.send(0, node, (Runnable) () -> network.send(node, 0, back, ANSWER_BYTES, 0), 1_024, 0);
+        }
+
+        @Override
+        public ConnectionState state(Address to) {
+            return connected.contains(to) ? ConnectionState.CONNECTED : ConnectionState.DISCONNECTED;
+        }
+
+        @Override
+        public void disconnect(Address to) {
+            connected.remove(to);
+        }
+    }
+
+    @Test
+    void shouldHearFromAThousandNodesWithinTwoSecondsAndCostNothingAfterwards() {
+        IntStream.rangeClosed(1, NODES).forEach(number -> serve(number, "node-" + number));
+        network.reach((from, to) -> from != 0 || to % 50 != 0);
+
+        ask(NODES);
+
+        System.out.println("survey of " + NODES + " nodes: " + network.now() / Network.MILLI + " ms");
+        assertThat(network.now()).isLessThan(2 * Network.SECOND);
+        assertThat(answered).hasSize(980);
+        runUntil(() -> asker.nanosUntilDue() == Steppable.NEVER);
+        assertThat(connected).isEmpty();
+        assertThat(requests).isEqualTo(NODES);
+    }
+
+    @Test
+    void shouldTakeNoAnswerOfAnotherNodeAtTheAddressAndNameOlderReleases() {
+        serve(1, "successor");
+
+        assertThat(ask(2)).containsExactly(PeerId.of("node-2"));
+        assertThat(answered).isEmpty();
+    }
+
+    private Set<PeerId> ask(int nodes) {
+        List<MemberView> members = IntStream.rangeClosed(1, nodes)
+                .mapToObj(number -> new MemberView(
+                        new Member(PeerId.of("node-" + number), new Address("host", number + 1), 1), null, 0))
+                .toList();
+        CompletableFuture<Set<PeerId>> done =
+                asker.ask(members, "question", new byte[0], (node, answer) -> answered.add(node));
+        runUntil(done::isDone);
+        return done.join();
+    }
+
+    private void runUntil(BooleanSupplier isOver) {
+        while (!isOver.getAsBoolean()) {
+            assertThat(network.now()).isLessThan(60 * Network.SECOND);
+            network.runUntil(network.now() + Stepper.TICK_NANOS, delivery -> ((Runnable) delivery.message()).run());
+            asker.onTick();
+        }
+    }
+
+    private void serve(int number, String name) {
+        survey(number, name).answer("question", question -> CompletableFuture.completedFuture(new byte[ANSWER_BYTES]));
+    }
+
+    private Survey survey(int number, String name) {
+        return new Survey(PeerId.of(name), new Requests(number), Runnable::run, network::now);
+    }
+}
