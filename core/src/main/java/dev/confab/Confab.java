@@ -233,6 +233,7 @@ public final class Confab implements AutoCloseable {
      * Runs that check once a second while this node has candidates of a rollout, on a thread for listeners. If it fails once, these rollouts
      * are aborted.
      *
+     * @return close it to remove the check
      * @throws dev.confab.replica.BoundExceededException if there are a hundred checks already
      */
     public Subscription check(String name, HealthCheck check) {
@@ -243,8 +244,9 @@ public final class Confab implements AutoCloseable {
      * Waits until a share of the living nodes has applied a revision: their settings show it, and their listeners have returned.
      *
      * @param share more than 0, at most 1
-     * @return a future of who applied it, who rejects it and who is silent. It also completes if all have answered for good or the time is
-     *     over: see {@link Adoption#isReached}
+     * @return a future of who applied it, who rejects it and who is silent. It also completes if all have applied or rejected it, or the time is
+     *     over: see {@link Adoption#isReached}. It fails with {@link dev.confab.replica.BoundExceededException} if a hundred
+     *     questions to all nodes are open
      */
     public CompletableFuture<Adoption> awaitApplied(long revision, double share, Duration atMost) {
         if (revision < 1) {

@@ -159,7 +159,7 @@ public final class ConfigMap extends ConfigView {
         return put(new Operation.Put(name, key, value, Objects.requireNonNull(expiresAfter, "expiresAfter")));
     }
 
-    /** Sets the key unless it has that value already; then nothing is committed. */
+    /** Sets the key unless it has that value already; then nothing is committed, except the abort of a {@link Rollout} of it. */
     public CompletableFuture<Outcome> putIfChanged(String key, String value) {
         return update(List.of(), new Operation.Put(name, key, value), true);
     }

@@ -119,7 +119,7 @@ public record Explanation(
         text.append(layers.isEmpty() ? "\n  has no value in any layer" : "");
         layers.forEach(held -> text.append("\n  ").append(held));
         rollouts.forEach(one ->
-                text.append("\n  has a candidate in ").append(one).append("; ").append(one.here()));
+                text.append("\n  has a candidate in ").append(one).append("; ").append(one.localState()));
         told.forEach(one -> text.append("\n  told ").append(one));
         rejections.forEach(one -> text.append("\n  ").append(one));
         return text.toString();

@@ -1,7 +1,5 @@
 package dev.confab;
 
-import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
@@ -17,10 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A change that a few nodes or requests get first. Its values, the <i>candidates</i>, lie beside the stable ones. The leader widens the
@@ -94,28 +89,20 @@ public final class Rollout {
         return this;
     }
 
-    /** What {@link #start} would do, by what this node has now. Asks nobody and writes nothing; throws as that does. */
+    /**
+     * What {@link #start} would do, by what this node has now. Asks nobody and writes nothing.
+     *
+     * @throws IllegalArgumentException as {@link #start}; refusals are in the preview
+     */
     public RolloutPreview preview() {
         Node node = context.node();
         Command.StartRollout command = command();
         DryRun dryRun = context.dryRun(command);
-        List<String> plan = node.rollouts()
-                .statuses()
-                .describe(command, voters(node), node.cluster().leader().map(PeerId::name));
+        List<String> plan = node.rollouts().statuses().describe(command);
         return new RolloutPreview(
                 dryRun.differences(),
                 plan,
                 Writer.unsupported(command, node.replica().state().settings()).or(dryRun::failure));
-    }
-
-    /** A follower knows them only by what they told it. */
-    private static Set<String> voters(Node node) {
-        Stream<PeerId> told = node.cluster().peers().stream()
-                .filter(MemberView::isVoter)
-                .map(peer -> peer.member().id());
-        return (node.cluster().isVoter() ? node.cluster().voters().stream() : told)
-                .map(PeerId::name)
-                .collect(Collectors.toSet());
     }
 
     /**

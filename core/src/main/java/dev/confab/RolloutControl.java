@@ -34,6 +34,11 @@ public final class RolloutControl {
         return new RolloutControl(context.because(newReason), id);
     }
 
+    /** Returns this, its writes taking at most that long. */
+    public RolloutControl within(Duration newDeadline) {
+        return new RolloutControl(context.within(newDeadline), id);
+    }
+
     /**
      * How it stands, as far as this node knows. Asks nobody.
      *
@@ -63,7 +68,7 @@ public final class RolloutControl {
         return write(RolloutAction.PAUSE);
     }
 
-    /** Lets the leader fill the present step up with nodes, observe it again, and go on. */
+    /** Lets the leader replace nodes that have left, observe the step again, and go on. */
     public CompletableFuture<Outcome> resume() {
         return write(RolloutAction.RESUME);
     }
@@ -79,8 +84,13 @@ public final class RolloutControl {
     }
 
     /** Takes its candidates back, in one commit. */
+    public CompletableFuture<Outcome> abort() {
+        return write(RolloutAction.ABORT);
+    }
+
+    /** Short for {@code because(reason).abort()}. */
     public CompletableFuture<Outcome> abort(String reason) {
-        return because(reason).write(RolloutAction.ABORT);
+        return because(reason).abort();
     }
 
     private CompletableFuture<Outcome> write(RolloutAction action) {

@@ -91,7 +91,7 @@ public final class Transaction {
         return this;
     }
 
-    /** Commits nothing where every key has its value already. */
+    /** Commits nothing where every key has its value already, except the abort of a {@link Rollout} of one of them. */
     public Transaction onlyIfChanged() {
         onlyIfChanged = true;
         return this;

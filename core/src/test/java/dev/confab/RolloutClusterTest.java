@@ -167,6 +167,22 @@ final class RolloutClusterTest {
         assertThat(cluster.node(0).usage("app").join().readers()).containsEntry("pool", List.of("node-1", "node-2"));
     }
 
+    @Test
+    void shouldAbortBeforeANodeThatIsUnwellLeaves() {
+        String id;
+        try (Confab canary =
+                Confab.start(canary(cluster.addresses().get(0)).build()).awaitReady(PATIENCE)) {
+            awaitPeers(3);
+            id = rollout("many").start().join();
+            await().atMost(PATIENCE).until(() -> canary.map("app").get("pool").isPresent());
+
+            canary.map("app").setting("pool", Integer.class, 1);
+        }
+
+        assertThat(cluster.node(0).rollout(id).awaitEnd(PATIENCE).join().toString())
+                .contains("aborted", "a setting rejects pool");
+    }
+
     private void awaitPeers(int count) {
         await().atMost(PATIENCE)
                 .until(() ->

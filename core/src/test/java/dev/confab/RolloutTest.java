@@ -79,6 +79,7 @@ final class RolloutTest {
         app.setting("a", String.class, "").get(Subject.of(1));
 
         await().atMost(PATIENCE).until(() -> confab.rollout(id).status().note().startsWith("it cannot be promoted"));
+        assertThat(confab.metrics().prometheusText()).contains("confab_rollouts{phase=\"paused\"} 1");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.confab.internal.gossip.transport.Rejections;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.write.WriteTotals;
 import dev.confab.metrics.Metric.Sample;
+import dev.confab.rollout.RolloutPhase;
 import dev.confab.runtime.Connection;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -105,6 +106,13 @@ final class MetricList {
                 "How often such listeners threw, or their executor took no task.",
                 () -> values.ofListeners(CallTotals::failures));
         gauge("confab_rejected_values", "Values that settings do not take at present.", values::rejectedValues);
+        addEach(
+                "confab_rollouts",
+                Metric.Type.GAUGE,
+                "Open rollouts, and the last hundred ended ones.",
+                "phase",
+                RolloutPhase.values(),
+                values::rollouts);
         gauge("confab_store_bytes", "Bytes of all keys and values.", values::storeBytes);
     }
 

@@ -8,6 +8,9 @@ import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.transport.Rejections;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.ScheduleIndex;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.rollout.RolloutPhase;
 import dev.confab.runtime.Connection;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,6 +94,12 @@ record NodeValues(Node node) {
 
     double rejectedValues() {
         return node.reads().settings().rejected().size();
+    }
+
+    double rollouts(RolloutPhase phase) {
+        State state = node.replica().state();
+        return (phase.isOpen() ? Rollouts.open(state) : Rollouts.ended(state))
+                .stream().filter(rollout -> rollout.progress().phase() == phase).count();
     }
 
     double storeBytes() {

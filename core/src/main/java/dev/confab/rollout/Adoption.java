@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * Which nodes have applied a revision, by their names. Immutable.
  *
  * @param isReached whether the awaited share has applied it
- * @param applied their settings show it, and their listeners were told and have returned
+ * @param applied their settings show it, and their listeners were told and have returned or thrown
  * @param rejecting a setting does not take one of its values; with the reason
  * @param pending they answered, but do not have it yet, or a listener has not returned
  * @param silent they did not answer, or their release does not know the question

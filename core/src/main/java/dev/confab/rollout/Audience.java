@@ -16,11 +16,11 @@ public final class Audience {
     private static final int LABELS_MAX = 8;
     private static final int LABEL_CHARS_MAX = 256;
 
-    private final boolean isRequests;
+    private final boolean isForRequests;
     private final SortedMap<String, String> labels;
 
-    private Audience(boolean isRequests, SortedMap<String, String> labels) {
-        this.isRequests = isRequests;
+    private Audience(boolean isForRequests, SortedMap<String, String> labels) {
+        this.isForRequests = isForRequests;
         this.labels = Collections.unmodifiableSortedMap(labels);
     }
 
@@ -54,12 +54,12 @@ public final class Audience {
         }
         SortedMap<String, String> more = new TreeMap<>(labels);
         more.put(name, value);
-        return new Audience(isRequests, more);
+        return new Audience(isForRequests, more);
     }
 
     /** Whether it consists of requests, and not of nodes. */
-    public boolean isRequests() {
-        return isRequests;
+    public boolean isForRequests() {
+        return isForRequests;
     }
 
     /** The labels, all of which have to match. */
@@ -69,18 +69,18 @@ public final class Audience {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Audience that && isRequests == that.isRequests && labels.equals(that.labels);
+        return other instanceof Audience that && isForRequests == that.isForRequests && labels.equals(that.labels);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(isRequests, labels);
+        return Objects.hash(isForRequests, labels);
     }
 
     /** For instance {@code nodes with stage=canary}. */
     @Override
     public String toString() {
-        String kind = isRequests ? "requests" : "nodes";
+        String kind = isForRequests ? "requests" : "nodes";
         return labels.isEmpty()
                 ? kind
                 : labels.entrySet().stream()

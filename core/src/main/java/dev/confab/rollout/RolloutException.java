@@ -1,7 +1,7 @@
 package dev.confab.rollout;
 
 /** A rollout cannot be started, is not known, or has ended. Nothing was written; the message says what to do. */
-public final class RolloutException extends RuntimeException {
+public class RolloutException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 

@@ -18,7 +18,7 @@ public enum RolloutPhase {
         return this == RUNNING || this == PAUSED;
     }
 
-    /** The name in lower case. */
+    /** The name in lower case. Commits quote it, so it never changes. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -24,7 +24,7 @@ public final class Step {
         return new Step(false, count);
     }
 
-    /** That share, 0.0001 to 100. A number of nodes is rounded up. */
+    /** That percentage, 0.0001 to 100: {@code 10} is a tenth. A number of nodes is rounded up. */
     public static Step percent(double percent) {
         if (!(percent >= 0.0001 && percent <= 100)) {
             throw new IllegalArgumentException("a step must be 0.0001 to 100 percent, was " + percent);

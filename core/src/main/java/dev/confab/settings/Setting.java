@@ -65,7 +65,7 @@ public final class Setting<T> implements Supplier<T>, AutoCloseable {
 
     /**
      * The present value for a request of that subject: a candidate if the subject is in the audience of a {@linkplain
-     * dev.confab.Rollout rollout} for requests, otherwise what {@link #get()} returns. As that, it neither allocates nor blocks.
+     * dev.confab.Rollout rollout} for requests, otherwise what {@link #get()} returns. It neither allocates nor blocks.
      */
     public T get(Subject subject) {
         return subject.choose(present());

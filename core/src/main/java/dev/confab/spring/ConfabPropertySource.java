@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -95,8 +96,8 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
     }
 
     @Override
-    public void onRejected(ChangedProperties changed) {
-        beanCheck.onRejected(changed);
+    public void onUpdate(ChangedProperties changed, CompletableFuture<Boolean> isTaken) {
+        beanCheck.onUpdate(changed, isTaken);
     }
 
     /** Ends the calls of listeners. Reads go on. */

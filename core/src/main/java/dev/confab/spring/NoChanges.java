@@ -1,6 +1,7 @@
 package dev.confab.spring;
 
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** The properties of an application without a node. */
@@ -10,7 +11,7 @@ final class NoChanges implements PropertyChanges {
     public void listen(Consumer<Set<String>> listener) {}
 
     @Override
-    public void onRejected(ChangedProperties changed) {}
+    public void onUpdate(ChangedProperties changed, CompletableFuture<Boolean> isTaken) {}
 
     @Override
     public void atOneRevision(Runnable action) {

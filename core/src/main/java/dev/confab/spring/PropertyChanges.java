@@ -1,6 +1,7 @@
 package dev.confab.spring;
 
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -22,6 +23,6 @@ interface PropertyChanges {
      */
     void atOneRevision(Runnable action);
 
-    /** A bean did not take those properties. A rollout that brought them is aborted. */
-    void onRejected(ChangedProperties changed);
+    /** A bean begins to take those properties. If it does not, or hangs, a rollout that brought them is aborted. */
+    void onUpdate(ChangedProperties changed, CompletableFuture<Boolean> isTaken);
 }

@@ -1,5 +1,6 @@
 package dev.confab.spring;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -81,15 +82,15 @@ final class UpdateRunner {
     }
 
     private void take(ChangedProperties changed) {
+        CompletableFuture<Boolean> isTaken = new CompletableFuture<>();
+        changes.onUpdate(changed, isTaken);
         try {
-            if (!target.update(changed)) {
-                changes.onRejected(changed);
-            }
+            isTaken.complete(target.update(changed));
             rejected.clear();
         } catch (Throwable e) { // an Error too: the next change has to come through
             LOG.warn("{} keeps its old values: {}", target, BindFailure.reason(e));
             rejected.become(e);
-            changes.onRejected(changed);
+            isTaken.complete(false);
         }
     }
 

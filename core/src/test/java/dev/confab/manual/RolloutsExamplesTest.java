@@ -64,7 +64,8 @@ final class RolloutsExamplesTest {
     @Test
     void shouldRollOut() {
         try (Confab confab = Confab.startInMemory()) {
-            assertThat(Printed.by(() -> start(confab))).contains("+http.timeout=300ms", "step 3");
+            assertThat(Printed.by(() -> start(confab)))
+                    .contains("+http.timeout=300ms", "there are no nodes with application=orders");
             assertThat(forRequests(confab, "ann")).isTrue();
             check(confab, new AtomicInteger(10));
             assertThat(confab.rollout("r3")

@@ -10,6 +10,7 @@ import dev.confab.rollout.Step;
 import dev.confab.testing.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,10 +25,19 @@ final class BeanCheckTest {
     static class Beans {
         @Value("${mail.retries:3}")
         volatile int retries;
+
+        final CompletableFuture<Void> released = new CompletableFuture<>();
+
+        @Value("${mail.retries:3}")
+        void blockOnZero(int count) {
+            if (count == 0) {
+                released.join();
+            }
+        }
     }
 
     @Test
-    void shouldAbortARolloutThatABeanRejectsAndLetTheNextPass(@TempDir Path home) {
+    void shouldAbortARolloutThatABeanRejectsOrHangsOn(@TempDir Path home) {
         try (Confab leader = Confab.start(
                                 ConfabOptions.builder().cluster("shop").build())
                         .awaitReady(TestCluster.PATIENCE);
@@ -44,6 +54,8 @@ final class BeanCheckTest {
             assertThat(rollOut(leader, "many").note()).isEqualTo("node mailer: check spring-beans failed");
             assertThat(rollOut(leader, "4").phase()).isEqualTo(RolloutPhase.PROMOTED);
             assertThat(application.getBean(Beans.class).retries).isEqualTo(4);
+            assertThat(rollOut(leader, "0").note()).contains("check spring-beans");
+            application.getBean(Beans.class).released.complete(null);
         }
     }
 

@@ -23,10 +23,16 @@ final class RolloutCommand extends ClusterCommand {
 
     @Override
     Report run(Confab confab) {
-        Table table = new Table("ID", "PROGRESS", "AUDIENCE", "AUTHOR", "REASON", "NOTE");
+        Table table = new Table("ID", "NAMESPACES", "PROGRESS", "AUDIENCE", "AUTHOR", "REASON", "NOTE");
         List<RolloutStatus> all = confab.rollouts();
-        all.forEach(each ->
-                table.row(each.id(), each.progress(), each.audience(), each.author(), each.reason(), each.note()));
+        all.forEach(each -> table.row(
+                each.id(),
+                String.join(", ", each.namespaces()),
+                each.progress(),
+                each.audience(),
+                each.author(),
+                each.reason(),
+                each.note()));
         return Report.done(
                 table.toString(),
                 Json.object("rollouts", all.stream().map(RolloutCommand::json).toList()));
@@ -37,16 +43,35 @@ final class RolloutCommand extends ClusterCommand {
         rollout.changes()
                 .forEach((namespace, comparison) -> changes.put(namespace, Differences.json(List.of(comparison))));
         return Json.object(
-                "id", rollout.id(),
-                "phase", rollout.phase(),
-                "step", rollout.step(),
-                "steps", rollout.steps(),
-                "audience", rollout.audience(),
-                "author", rollout.author(),
-                "reason", rollout.reason(),
-                "revision", rollout.revision(),
-                "note", rollout.note(),
-                "changes", changes,
-                "nodes", rollout.nodes());
+                "id",
+                rollout.id(),
+                "phase",
+                rollout.phase(),
+                "step",
+                rollout.step(),
+                "steps",
+                rollout.steps(),
+                "audience",
+                rollout.audience().isForRequests() ? "requests" : "nodes",
+                "labels",
+                rollout.audience().labels(),
+                "observationMillis",
+                rollout.observation().toMillis(),
+                "started",
+                rollout.started(),
+                "namespaces",
+                rollout.namespaces(),
+                "author",
+                rollout.author(),
+                "reason",
+                rollout.reason(),
+                "revision",
+                rollout.revision(),
+                "note",
+                rollout.note(),
+                "changes",
+                changes,
+                "nodes",
+                rollout.nodes());
     }
 }

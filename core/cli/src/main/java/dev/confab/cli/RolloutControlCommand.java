@@ -4,7 +4,7 @@ import dev.confab.Confab;
 import dev.confab.RolloutControl;
 import dev.confab.model.Outcome;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** The commands that steer an open rollout. */
 abstract class RolloutControlCommand extends ClusterCommand {
 
-    private final BiFunction<RolloutControl, String, CompletableFuture<Outcome>> action;
+    private final Function<RolloutControl, CompletableFuture<Outcome>> action;
 
     @Parameters(paramLabel = "ID", description = "As rollout lists it.")
     private String id = "";
@@ -20,47 +20,49 @@ abstract class RolloutControlCommand extends ClusterCommand {
     @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
-    RolloutControlCommand(BiFunction<RolloutControl, String, CompletableFuture<Outcome>> action) {
+    RolloutControlCommand(Function<RolloutControl, CompletableFuture<Outcome>> action) {
         this.action = action;
     }
 
     @Override
     final Report run(Confab confab) {
-        return Report.of(await(action.apply(confab.rollout(id).as(writeOptions.author()), writeOptions.reason())));
+        RolloutControl rollout = confab.rollout(id).as(writeOptions.author()).because(writeOptions.reason());
+        Report written = Report.of(await(action.apply(rollout)));
+        return Report.done(written.text() + SafeText.line(rollout.status().toString()) + "\n", written.json());
     }
 
     @Command(name = "pause", description = "Holds a rollout at its step.")
     static final class Pause extends RolloutControlCommand {
         Pause() {
-            super((rollout, reason) -> rollout.because(reason).pause());
+            super(RolloutControl::pause);
         }
     }
 
     @Command(name = "resume", description = "Lets a paused rollout go on by itself.")
     static final class Resume extends RolloutControlCommand {
         Resume() {
-            super((rollout, reason) -> rollout.because(reason).resume());
+            super(RolloutControl::resume);
         }
     }
 
     @Command(name = "advance", description = "Takes the next step now; after the last one it promotes.")
     static final class Advance extends RolloutControlCommand {
         Advance() {
-            super((rollout, reason) -> rollout.because(reason).advance());
+            super(RolloutControl::advance);
         }
     }
 
     @Command(name = "promote", description = "Makes the candidates the stable values of everybody.")
     static final class Promote extends RolloutControlCommand {
         Promote() {
-            super((rollout, reason) -> rollout.because(reason).promote());
+            super(RolloutControl::promote);
         }
     }
 
     @Command(name = "abort", description = "Takes the candidates back.")
     static final class Abort extends RolloutControlCommand {
         Abort() {
-            super((rollout, reason) -> rollout.abort(reason));
+            super(RolloutControl::abort);
         }
     }
 }

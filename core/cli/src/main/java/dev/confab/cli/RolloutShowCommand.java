@@ -26,7 +26,19 @@ final class RolloutShowCommand extends ClusterCommand {
         findings.forEach((node, finding) -> table.row(node, "yes", finding));
         rollout.otherNodes().forEach((node, why) -> table.row(node, "no", why));
         Map<String, Object> json = RolloutCommand.json(rollout);
-        json.put("evidence", findings);
+        Map<String, Long> wellMillis = new TreeMap<>();
+        evidence.well().forEach((node, time) -> wellMillis.put(node, time.toMillis()));
+        json.put(
+                "evidence",
+                Json.object(
+                        "wellMillis",
+                        wellMillis,
+                        "unwell",
+                        evidence.unwell(),
+                        "pending",
+                        evidence.pending(),
+                        "silent",
+                        evidence.silent()));
         json.put("otherNodes", rollout.otherNodes());
         return Report.done(
                 SafeText.line(rollout.toString()) + "\n"

@@ -43,7 +43,7 @@ final class RolloutStartCommand extends ClusterCommand {
             required = true,
             split = ",",
             paramLabel = "STEP",
-            description = "Numbers of nodes, or shares: 1,10%%,50%%.")
+            description = "Required. Numbers of nodes, or shares: 1,10%%,50%%.")
     private List<String> steps = List.of();
 
     @Option(

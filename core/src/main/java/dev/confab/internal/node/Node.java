@@ -435,7 +435,10 @@ public final class Node implements AutoCloseable {
         if (looking != null) {
             looking.close();
         }
-        shutdown.await(Shutdown.Stage.HANDOVER, gracefulLeave::handOver);
+        shutdown.await(
+                Shutdown.Stage.HANDOVER,
+                atMost ->
+                        CompletableFuture.allOf(rollouts.abortFailed(writer, atMost), gracefulLeave.handOver(atMost)));
         shutdown.await(Shutdown.Stage.SEAT, gracefulLeave::releaseSeat);
         nodeHealth.close();
         commandSender.close();

@@ -162,6 +162,13 @@ public final class LayeredValues {
         return layers.name(layerOf(key));
     }
 
+    /** Whether a layer above that namespace has the key. */
+    public boolean isHidden(String namespace, String key) {
+        String counting = counting(key);
+        return counting != null
+                && layerOf(counting) < layers.overrides().size() + namespaces().indexOf(namespace);
+    }
+
     /** Whether a layer has environment variables. */
     public boolean hasVariables() {
         return layers.overrides().stream().anyMatch(LocalLayer::areVariables);

@@ -7,6 +7,7 @@ import dev.confab.internal.replica.CandidateOverlay;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes the candidates of the rollouts that include this node, watches how the application fares, and gives them up if it is unwell and
  * no abort comes. They are taken after the commits that arrived together, so a node that catches up skips rollouts that have ended
- * meanwhile. Confined to the node loop, but for {@link #report}, {@link #find} and {@link #problem}.
+ * meanwhile. Confined to the node loop, but for {@link #report}, {@link #find}, {@link #faults} and {@link #problem}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // saving does not fail, and only taking waits for it
 final class CandidateTrials implements CandidateFaults {
@@ -77,14 +79,15 @@ final class CandidateTrials implements CandidateFaults {
         Namespace rollouts = state.namespace(SystemNamespaces.ROLLOUTS);
         if (rollouts != seenRollouts) {
             seenRollouts = rollouts;
-            List<String> included = Rollouts.open(state).stream()
+            Map<String, RolloutRecord> included = Rollouts.open(state).stream()
                     .filter(rollout -> NodeAudience.includes(rollout, self))
-                    .map(RolloutRecord::id)
-                    .toList();
+                    .collect(Collectors.toMap(RolloutRecord::id, rollout -> rollout));
             List.copyOf(trials.keySet()).stream()
-                    .filter(id -> !included.contains(id))
+                    .filter(id -> !included.containsKey(id))
                     .forEach(this::end);
-            included.stream().filter(id -> !trials.containsKey(id)).forEach(id -> begin(id, nowNanos));
+            included.values().stream()
+                    .filter(rollout -> !trials.containsKey(rollout.id()))
+                    .forEach(rollout -> begin(rollout, nowNanos));
             save(disk, nowNanos);
         }
         if (!taken.isDone() && (saved.isDone() || nowNanos - saveDeadlineNanos >= 0)) {
@@ -93,8 +96,9 @@ final class CandidateTrials implements CandidateFaults {
         }
     }
 
-    private void begin(String id, long nowNanos) {
-        Trial trial = new Trial(file.deaths(id));
+    private void begin(RolloutRecord rollout, long nowNanos) {
+        String id = rollout.id();
+        Trial trial = new Trial(file.get(id), rollout.plan().observation());
         trials.put(id, trial);
         nextStepNanos = nowNanos;
         if (trial.phase() == Trial.Phase.GIVEN_UP) {
@@ -108,7 +112,7 @@ final class CandidateTrials implements CandidateFaults {
     /** After a recovery the rollout may be at an earlier step, and still open. */
     private void end(String id) {
         trials.remove(id);
-        file.set(id, 0);
+        file.set(id, LastRun.WELL);
         host.overlay().giveUp(id);
     }
 
@@ -124,6 +128,9 @@ final class CandidateTrials implements CandidateFaults {
         follow(nowNanos);
         if (isAnyShown() && nowNanos - nextStepNanos >= 0) {
             nextStepNanos = nowNanos + STEP_NANOS;
+            for (Candidates each : host.overlay().state().candidates()) {
+                find(each.rollout()).ifPresent(trial -> trial.onServed(each.servedStep(), nowNanos));
+            }
             checks.run(nowNanos);
             trials.forEach((id, trial) -> step(id, trial, nowNanos));
             save(host.disk(), nowNanos);
@@ -153,13 +160,13 @@ final class CandidateTrials implements CandidateFaults {
     }
 
     private void save(Executor disk, long nowNanos) {
-        trials.forEach((id, trial) -> file.set(id, trial.deathsIfKilled(nowNanos)));
+        trials.forEach((id, trial) -> file.set(id, trial.ifEnded(LastRun.DIED, nowNanos)));
         saved = CompletableFuture.allOf(saved, file.save(disk));
     }
 
     /** Writes down that this node did not die. Call it after the loop has ended. */
-    void close() {
-        trials.forEach((id, trial) -> file.set(id, trial.deathsIfClosed()));
+    void close(long nowNanos) {
+        trials.forEach((id, trial) -> file.set(id, trial.ifEnded(LastRun.CLOSED, nowNanos)));
         file.save(host.disk());
     }
 
@@ -170,6 +177,14 @@ final class CandidateTrials implements CandidateFaults {
 
     Optional<Trial> find(String rollout) {
         return Optional.ofNullable(trials.get(rollout));
+    }
+
+    /** What went wrong, by rollout. */
+    Map<String, String> faults() {
+        return trials.entrySet().stream()
+                .filter(entry -> !entry.getValue().fault().isEmpty())
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().fault()));
     }
 
     /** Names a rollout whose candidates this node has given up. */

@@ -19,7 +19,7 @@ public final class NodeAudience {
     /** Whether a step can include that node. Requests are served by all. */
     static boolean matches(Audience audience, Member node) {
         return node.nodeMetadata().isApplication()
-                && (audience.isRequests()
+                && (audience.isForRequests()
                         || node.nodeMetadata()
                                 .labels()
                                 .entrySet()

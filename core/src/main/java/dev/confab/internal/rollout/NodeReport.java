@@ -4,6 +4,7 @@ import dev.confab.internal.gossip.wire.MessageReader;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.state.rollout.Rollouts;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,8 +13,9 @@ import java.util.Optional;
  * What a node says about the open rollouts when it is asked. Immutable.
  *
  * @param start differs with each start of the node
+ * @param canVote whether it has a data directory
  */
-record NodeReport(long start, Map<String, Finding> byRollout) {
+record NodeReport(long start, boolean canVote, Map<String, Finding> byRollout) {
 
     static final String SUBJECT = "rollouts.report";
 
@@ -22,17 +24,17 @@ record NodeReport(long start, Map<String, Finding> byRollout) {
     /**
      * What it says about one.
      *
-     * @param isReader whether it has a setting or listener on one of the keys
+     * @param keysRead which candidates would reach a setting or listener here, numbered by namespace and key; never changed
      * @param wellNanos for how long it has had the candidates and passed its checks; negative if it has not applied them
-     * @param servedStep see {@link dev.confab.internal.state.rollout.Candidates#servedStep}
+     * @param servedStep the last step at which it stayed well for the observation time after a request read a candidate
      * @param fault what went wrong; empty if nothing did
      */
-    record Finding(boolean isReader, long wellNanos, int servedStep, String fault) {
+    record Finding(BitSet keysRead, long wellNanos, int servedStep, String fault) {
 
         static final long NOT_APPLIED = -1;
 
-        static Finding without(boolean isReader) {
-            return new Finding(isReader, NOT_APPLIED, 0, "");
+        static Finding without(BitSet keysRead) {
+            return new Finding(keysRead, NOT_APPLIED, 0, "");
         }
     }
 
@@ -42,10 +44,13 @@ record NodeReport(long start, Map<String, Finding> byRollout) {
     }
 
     byte[] encode() {
-        WireWriter writer =
-                WireWriter.create().writeByte(FORMAT).writeLong(start).writeCount(byRollout.size());
+        WireWriter writer = WireWriter.create()
+                .writeByte(FORMAT)
+                .writeLong(start)
+                .writeBoolean(canVote)
+                .writeCount(byRollout.size());
         byRollout.forEach((id, finding) -> writer.writeString(id)
-                .writeBoolean(finding.isReader)
+                .writeBytes(finding.keysRead.toByteArray())
                 .writeLong(finding.wellNanos)
                 .writeCount(finding.servedStep)
                 .writeString(finding.fault));
@@ -55,17 +60,18 @@ record NodeReport(long start, Map<String, Finding> byRollout) {
     static NodeReport decode(byte[] bytes) {
         return MessageReader.read(WireReader.of(bytes), "reports on rollouts", FORMAT, reader -> {
             long start = reader.readLong();
+            boolean canVote = reader.readBoolean();
             Map<String, Finding> findings = new HashMap<>();
             for (int left = reader.readCount(Rollouts.OPEN_MAX); left > 0; left--) {
                 findings.put(
                         reader.readString(bytes.length),
                         new Finding(
-                                reader.readBoolean(),
+                                BitSet.valueOf(reader.readBytes(bytes.length)),
                                 reader.readLong(),
                                 reader.readCount(Integer.MAX_VALUE),
                                 reader.readString(4 * Trial.FAULT_CHARS_MAX)));
             }
-            return new NodeReport(start, findings);
+            return new NodeReport(start, canVote, findings);
         });
     }
 }

@@ -7,25 +7,30 @@ import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.Candidates;
+import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.internal.voters.NodeContext;
+import dev.confab.internal.write.Writer;
 import dev.confab.rollout.Evidence;
 import dev.confab.rollout.HealthCheck;
 import dev.confab.rollout.RolloutStatus;
 import dev.confab.watch.Subscription;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What every node does for rollouts: takes candidates, reports on them, describes them. Thread-safe unless a method says otherwise. */
@@ -39,9 +44,10 @@ public final class NodeRollouts implements Steppable {
     private final HealthChecks checks;
     private final CandidateTrials trials;
     private final RolloutStatuses statuses;
-    private final Map<CompletableFuture<Void>, String> endWaits =
-            new HashMap<>(); // confined to the node loop, as the next
-    private boolean hasCaughtUp;
+    private final List<EndWait> endWaits = new ArrayList<>(); // confined to the node loop
+    private boolean hasCaughtUp; // confined to the node loop
+
+    private record EndWait(String rollout, CompletableFuture<Void> over) {}
 
     /** Blocks on the disk. Call it before anything can change the replica. */
     public NodeRollouts(NodeContext context, ReadPath reads, Survey survey, LongSupplier nanoTime) {
@@ -96,11 +102,10 @@ public final class NodeRollouts implements Steppable {
             trials.onTick(nanoTime.getAsLong());
         }
         Namespace ended = context.replica().state().namespace(SystemNamespaces.ENDED_ROLLOUTS);
-        Map.copyOf(endWaits).forEach((wait, id) -> {
-            if (ended.value(id) != null) {
-                wait.complete(null);
-            }
-        });
+        endWaits.stream()
+                .filter(wait -> ended.value(wait.rollout()) != null)
+                .forEach(wait -> wait.over().complete(null));
+        endWaits.removeIf(wait -> wait.over().isDone());
     }
 
     @Override
@@ -130,10 +135,10 @@ public final class NodeRollouts implements Steppable {
         RolloutStatuses.require(context.replica().state(), id);
         CompletableFuture<Void> wait = new CompletableFuture<>();
         SerialExecutor.Timer timeout = context.threads().later(atMost, () -> wait.complete(null));
-        endWaits.put(wait, id);
+        endWaits.add(new EndWait(id, wait));
         return wait.thenApply(over -> {
             timeout.cancel();
-            endWaits.remove(wait);
+
             return statuses.of(id);
         });
     }
@@ -143,39 +148,53 @@ public final class NodeRollouts implements Steppable {
         return trials.problem();
     }
 
+    /** Aborts the rollouts with which this node is unwell. Call it before the node leaves: afterwards the leader cannot ask it. */
+    public CompletableFuture<Void> abortFailed(Writer writer, Duration atMost) {
+        String self = context.options().node().name();
+        return CompletableFuture.allOf(trials.faults().entrySet().stream()
+                        .map(fault -> writer.write(
+                                self,
+                                fault.getValue(),
+                                Command.ControlRollout.byHand(fault.getKey(), RolloutAction.ABORT),
+                                atMost))
+                        .toArray(CompletableFuture<?>[]::new))
+                .exceptionally(failure -> null);
+    }
+
     /** Call it after the loop has ended. */
     public void close() {
-        trials.close();
+        trials.close(nanoTime.getAsLong());
     }
 
     private NodeReport report() {
-        State shown = reads.readableState().state();
+        State stable = reads.stableState();
         return new NodeReport(
                 start,
-                Rollouts.open(shown).stream()
-                        .collect(Collectors.toMap(RolloutRecord::id, rollout -> finding(shown, rollout))));
+                context.directory() != null,
+                Rollouts.open(stable).stream()
+                        .collect(Collectors.toMap(RolloutRecord::id, rollout -> finding(stable, rollout))));
     }
 
-    private NodeReport.Finding finding(State shown, RolloutRecord rollout) {
-        boolean isReader = rollout.namespaces().stream()
-                .anyMatch(name -> isReader(
-                        rollout,
-                        name,
-                        shown.namespace(SystemNamespaces.candidates(name)).keys()));
-        int servedStep = shown.candidates().stream()
-                .filter(each -> each.rollout().equals(rollout.id()))
-                .mapToInt(Candidates::servedStep)
-                .findFirst()
-                .orElse(0);
+    private NodeReport.Finding finding(State stable, RolloutRecord rollout) {
+        BitSet keysRead = keysRead(Candidates.of(stable, rollout));
         return trials.find(rollout.id())
-                .map(trial -> new NodeReport.Finding(isReader, trial.wellNanos(), servedStep, trial.fault()))
-                .orElse(NodeReport.Finding.without(isReader));
+                .map(trial -> trial.finding(keysRead))
+                .orElse(NodeReport.Finding.without(keysRead));
     }
 
-    private boolean isReader(RolloutRecord rollout, String namespace, Set<String> keys) {
-        return reads.settings().usage().readsAny(namespace, keys)
-                || (!rollout.isForRequests()
-                        && reads.watches().selections(namespace).stream()
-                                .anyMatch(selection -> selection.matchesAny(keys)));
+    private BitSet keysRead(Candidates candidates) {
+        BitSet read = new BitSet();
+        int number = 0;
+        for (String namespace : new TreeSet<>(candidates.namespaces())) {
+            Set<String> keys = new TreeSet<>(candidates.valuesIn(namespace).keySet());
+            Set<String> watched =
+                    candidates.isForNode() ? reads.watches().usage(namespace).reached(keys) : Set.of();
+            Predicate<String> isRead =
+                    reads.settings().usage().reaches(namespace).or(watched::contains);
+            for (String key : keys) {
+                read.set(number++, isRead.test(key));
+            }
+        }
+        return read;
     }
 }

@@ -7,6 +7,7 @@ import dev.confab.rollout.Evidence;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +51,7 @@ record Reports(Map<PeerId, NodeReport> byNode, Set<PeerId> outdated) {
         List<String> pending = new ArrayList<>();
         List<String> silent = new ArrayList<>();
         for (PeerId node : nodes) {
-            NodeReport.Finding finding = finding(node, rollout).orElse(NodeReport.Finding.without(false));
+            NodeReport.Finding finding = finding(node, rollout).orElse(NodeReport.Finding.without(new BitSet()));
             if (!finding.fault().isEmpty()) {
                 unwell.put(node.name(), finding.fault());
             } else if (finding.wellNanos() >= 0) {

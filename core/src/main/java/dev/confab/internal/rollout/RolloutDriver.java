@@ -39,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * On the leader: asks the nodes of open rollouts in rounds, and proposes what each {@link RolloutObserver} decides. It proposes to its
+ * On the leader: asks the nodes of open rollouts in rounds, and proposes what each {@link RolloutJudge} decides. It proposes to its
  * own ledger only, so nothing that it observed counts under another leader. Confined to the node loop.
  */
 public final class RolloutDriver implements Steppable {
@@ -47,7 +47,7 @@ public final class RolloutDriver implements Steppable {
     private static final Logger log = LoggerFactory.getLogger(RolloutDriver.class);
     private static final long ROUND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Rounds with many nodes are farther apart: 200 questions a second at most. */
+    /** Rounds with many nodes are farther apart: 200 questions a second on average. */
     private static final long NANOS_PER_NODE = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final Duration PROPOSAL_MAX = Duration.ofSeconds(5);
@@ -57,7 +57,7 @@ public final class RolloutDriver implements Steppable {
     private final Survey survey;
     private final Random random;
     private final LongSupplier nanoTime;
-    private final Map<String, RolloutObserver> observers = new LinkedHashMap<>();
+    private final Map<String, RolloutJudge> judges = new LinkedHashMap<>();
     private CompletableFuture<?> round = CompletableFuture.completedFuture(null);
     private long seenRevision;
     private long nextRoundNanos;
@@ -75,10 +75,10 @@ public final class RolloutDriver implements Steppable {
     public void onTick() {
         Ledger own = voters.ledger();
         if (own == null || !Rollouts.isAnyOpen(context.replica().state())) {
-            observers.clear();
+            judges.clear();
         } else if (nanosUntilDue() <= 0) {
             long term = ledTerm(own);
-            look(term);
+            beginRound(term);
             if (term > 0) {
                 ask(own, term);
             }
@@ -101,26 +101,26 @@ public final class RolloutDriver implements Steppable {
         return own.isLeader() ? own.term() : 0;
     }
 
-    private void look(long term) {
+    private void beginRound(long term) {
         long now = nanoTime.getAsLong();
         seenRevision = revisionOfRollouts();
         nextRoundNanos = now + ROUND_NANOS;
         Map<PeerId, Member> nodes =
                 members().stream().map(MemberView::member).collect(Collectors.toMap(Member::id, node -> node));
         List<RolloutRecord> open = Rollouts.open(context.replica().state());
-        observers.keySet().retainAll(open.stream().map(RolloutRecord::id).toList());
-        open.forEach(rollout -> observers
-                .computeIfAbsent(rollout.id(), id -> new RolloutObserver(rollout))
-                .look(rollout, term, nodes, now));
+        judges.keySet().retainAll(open.stream().map(RolloutRecord::id).toList());
+        open.forEach(rollout -> judges.computeIfAbsent(rollout.id(), id -> new RolloutJudge(rollout))
+                .beginRound(rollout, term, nodes, now));
     }
 
     private void ask(Ledger own, long term) {
+        VoterRisk risk = risk(own);
         List<MemberView> asked = members().stream()
-                .filter(node -> observers.values().stream().anyMatch(each -> each.needsReportOf(node.member())))
+                .filter(node -> judges.values().stream().anyMatch(each -> each.needsReportOf(node.member(), risk)))
                 .toList();
         nextRoundNanos = nanoTime.getAsLong() + Math.max(ROUND_NANOS, asked.size() * NANOS_PER_NODE);
         round = Reports.ask(survey, asked)
-                .thenCompose(reports -> decide(own, term, reports))
+                .thenCompose(reports -> decide(own, term, reports, risk))
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
                         log.info("[{}] a step of a rollout failed: {}; retrying", self(), failure.getMessage());
@@ -129,9 +129,8 @@ public final class RolloutDriver implements Steppable {
     }
 
     /** One admission a round: the next has to know which voters this one put at risk. */
-    private CompletableFuture<Void> decide(Ledger own, long term, Reports reports) {
-        VoterRisk risk = risk(own);
-        List<Command> commands = observers.values().stream()
+    private CompletableFuture<Void> decide(Ledger own, long term, Reports reports, VoterRisk risk) {
+        List<Command> commands = judges.values().stream()
                 .flatMap(each -> each.decide(reports, risk).stream())
                 .toList();
         Stream<CompletableFuture<Void>> controls = commands.stream()
@@ -154,6 +153,7 @@ public final class RolloutDriver implements Steppable {
                 self(),
                 group.voting().stream().map(VoterId::node).collect(Collectors.toSet()),
                 group.seats().stream().map(seat -> seat.id().node()).collect(Collectors.toSet()),
+                group.voting().stream().map(VoterId::node).filter(this::isGone).collect(Collectors.toSet()),
                 NodeAudience.withCandidates(context.replica().state(), members()));
     }
 
@@ -207,6 +207,11 @@ public final class RolloutDriver implements Steppable {
                     control.action() == RolloutAction.ABORT ? "aborted" : "paused",
                     control.note());
         }
+    }
+
+    private boolean isGone(PeerId node) {
+        MemberView view = context.gossip().members().get(node);
+        return view != null && view.member().state().isGone();
     }
 
     private Collection<MemberView> members() {

@@ -10,7 +10,6 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.RolloutCommands;
 import dev.confab.internal.state.rollout.RolloutPlan;
-import dev.confab.internal.state.rollout.RolloutProgress;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.rollout.RolloutException;
@@ -22,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -83,36 +81,27 @@ public final class RolloutStatuses {
     }
 
     private RolloutStatus status(State state, RolloutRecord rollout) {
-        RolloutProgress progress = rollout.progress();
-        RolloutPlan plan = rollout.plan();
         SortedMap<String, Comparison> changes = new TreeMap<>();
         SortedMap<String, String> others = new TreeMap<>();
-        if (progress.phase().isOpen()) {
-            gossip.applications().stream()
-                    .map(MemberView::member)
-                    .filter(node -> !NodeAudience.includes(rollout, node))
-                    .forEach(node -> others.put(node.id().name(), NodeAudience.whyNot(rollout, node)));
-            rollout.namespaces().forEach(name -> changes.put(name, changes(state, name, rollout.id())));
+        if (!rollout.progress().phase().isOpen()) {
+            return new KnownRollout(rollout, changes, List.of(), others, false, "");
         }
-        return new RolloutStatus(
-                rollout.id(),
-                progress.phase(),
-                progress.step(),
-                plan.steps(),
-                plan.audience(),
-                plan.observation(),
-                rollout.cause().author(),
-                rollout.cause().reason(),
-                rollout.started(),
-                rollout.revision(),
-                progress.note(),
+        rollout.namespaces().forEach(name -> changes.put(name, changes(state, name, rollout.id())));
+        gossip.applications().stream()
+                .map(MemberView::member)
+                .filter(node -> !NodeAudience.includes(rollout, node))
+                .forEach(node -> others.put(node.id().name(), NodeAudience.whyNot(rollout, node)));
+        List<String> nodes = included(rollout).stream()
+                .map(node -> node.member().id().name())
+                .sorted()
+                .toList();
+        return new KnownRollout(
+                rollout,
                 changes,
-                included(rollout).stream()
-                        .map(node -> node.member().id().name())
-                        .sorted()
-                        .toList(),
+                nodes,
                 others,
-                progress.phase().isOpen() ? here(rollout) : "");
+                trials.find(rollout.id()).filter(Trial::isShown).isPresent(),
+                localState(rollout));
     }
 
     private static Comparison changes(State state, String namespace, String id) {
@@ -125,7 +114,7 @@ public final class RolloutStatuses {
         return Comparison.of(namespace + "@" + state.revision(), before, namespace + " (rollout " + id + ")", after);
     }
 
-    private String here(RolloutRecord rollout) {
+    private String localState(RolloutRecord rollout) {
         Trial trial = trials.find(rollout.id()).orElse(null);
         if (!NodeAudience.includes(rollout, gossip.self())) {
             return "this node does not have it: " + NodeAudience.whyNot(rollout, gossip.self());
@@ -141,32 +130,25 @@ public final class RolloutStatuses {
     }
 
     /** What that plan would mean for the nodes that are there now, a line each. */
-    public List<String> describe(Command.StartRollout start, Set<String> voters, Optional<String> leader) {
+    public List<String> describe(Command.StartRollout start) {
         RolloutPlan plan = start.plan();
-        List<String> audience = gossip.applications().stream()
-                .map(MemberView::member)
-                .filter(node -> NodeAudience.matches(plan.audience(), node))
-                .map(node -> node.id().name())
-                .toList();
-        long followers =
-                audience.stream().filter(node -> !voters.contains(node)).count();
-        long otherVoters = audience.stream()
-                .filter(node -> voters.contains(node) && !leader.equals(Optional.of(node)))
+        long nodes = gossip.applications().stream()
+                .filter(node -> NodeAudience.matches(plan.audience(), node.member()))
                 .count();
-        long most = followers + Math.min(otherVoters, VoterRisk.minorityOf(voters.size()));
-        boolean isRequests = plan.audience().isRequests();
+        boolean isForRequests = plan.audience().isForRequests();
+        if (!isForRequests && nodes == 0) {
+            return List.of("there are no " + plan.audience() + " now, so it would pause");
+        }
         List<String> lines = new ArrayList<>();
         lines.add("to " + plan.audience()
-                + (isRequests ? "" : ": " + audience.size() + " now, " + most + " can have it before promotion"));
+                + (isForRequests
+                        ? ""
+                        : ": " + nodes + " now; the leader and a majority of the voters wait for the promotion"));
+        String until =
+                start.isPaused() ? "until it is advanced" : "observed for " + Wording.duration(plan.observation());
         for (Step step : plan.steps()) {
-            String size = isRequests
-                    ? step + " of them"
-                    : Wording.nodes(Math.min(most, step.countOf(audience.size())))
-                            + (step.isPercent() ? " (" + step + ")" : "");
-            lines.add("step " + lines.size() + ": " + size
-                    + (start.isPaused()
-                            ? ", until it is advanced"
-                            : ", observed for " + Wording.duration(plan.observation())));
+            String size = isForRequests ? step + " of them" : "up to " + Wording.nodes(step.countOf(nodes));
+            lines.add("step " + lines.size() + ": " + size + ", " + until);
         }
         lines.add("then it is promoted for everybody");
         return lines;

@@ -1,5 +1,7 @@
 package dev.confab.internal.rollout;
 
+import java.time.Duration;
+import java.util.BitSet;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -9,39 +11,40 @@ import org.jspecify.annotations.Nullable;
 /** This node's experience with the candidates of one rollout. Changed on the node loop, but for {@link #fail}; read on any thread. */
 final class Trial {
 
-    static final String DIED = "it died after it took the candidates";
     static final int FAULT_CHARS_MAX = 500;
 
-    /** A death within this time after taking the candidates is blamed on them. */
+    /** An end within this time after taking the candidates is blamed on them. */
     static final long PROBATION_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** How long a node that is unwell waits for the abort before it returns to the stable values by itself. */
     static final long ABORT_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final int DEATHS_MAX = 2;
-
     enum Phase {
-        /** The candidates are not shown before the disk knows of them. */
+        /** Not shown until the trials file is written. */
         WAITING,
-        /** They are shown; settings and listeners may still be at them. */
+        /** They are shown; settings and listeners may still be processing them. */
         TAKEN,
         APPLIED,
         UNWELL,
         GIVEN_UP
     }
 
-    private final int deaths;
+    private final LastRun lastRun;
+    private final long observationNanos;
     private final AtomicReference<@Nullable String> fault = new AtomicReference<>();
     private volatile Phase phase;
     private volatile long wellNanos = NodeReport.Finding.NOT_APPLIED;
+    private volatile int servedStep;
+    private int servingStep;
+    private long servingNanos;
     private long phaseNanos;
     private long takenNanos;
     private long takenRevision;
 
-    /** Begins after so many deaths with these candidates. */
-    Trial(int deaths) {
-        this.deaths = deaths;
-        this.phase = deaths < DEATHS_MAX ? Phase.WAITING : Phase.GIVEN_UP;
+    Trial(LastRun lastRun, Duration observation) {
+        this.lastRun = lastRun;
+        this.observationNanos = observation.toNanos();
+        this.phase = lastRun.allowsAnotherTry() ? Phase.WAITING : Phase.GIVEN_UP;
     }
 
     Phase phase() {
@@ -61,7 +64,7 @@ final class Trial {
     /** The first fault stays. It goes into logs and commits, so it is cut to one line. */
     void fail(String why) {
         fault.compareAndSet(
-                null, why.substring(0, Math.min(why.length(), FAULT_CHARS_MAX)).replaceAll("\\p{Cc}", " "));
+                null, why.substring(0, Math.min(why.length(), FAULT_CHARS_MAX)).replaceAll("[\\p{Cc}\\p{Cs}]", " "));
     }
 
     /** Goes on to the next phase if that is due. The predicate says whether settings and listeners have all up to a revision. */
@@ -73,11 +76,26 @@ final class Trial {
             }
         } else if (fault.get() != null) {
             enter(Phase.UNWELL, nowNanos);
-        } else if (phase == Phase.APPLIED) {
-            wellNanos = checks.coveredNanos(phaseNanos, nowNanos);
-        } else if (hasTold.test(takenRevision)) {
-            wellNanos = 0;
+        } else if (hasTold.test(takenRevision)) { // each time: a listener that is added later may block
+            stayWell(checks, nowNanos);
+        }
+    }
+
+    private void stayWell(HealthChecks checks, long nowNanos) {
+        if (phase == Phase.TAKEN) {
             enter(Phase.APPLIED, nowNanos);
+        }
+        wellNanos = checks.coveredNanos(phaseNanos, nowNanos);
+        if (checks.coveredNanos(servingNanos, nowNanos) >= observationNanos) {
+            servedStep = servingStep;
+        }
+    }
+
+    /** A request has read a candidate during that step. Its observation begins with the first. */
+    void onServed(int step, long nowNanos) {
+        if (step > servingStep) {
+            servingStep = step;
+            servingNanos = nowNanos;
         }
     }
 
@@ -86,25 +104,24 @@ final class Trial {
         phaseNanos = nowNanos;
     }
 
-    long wellNanos() {
-        return wellNanos;
+    NodeReport.Finding finding(BitSet keysRead) {
+        return new NodeReport.Finding(keysRead, wellNanos, servedStep, fault());
     }
 
-    /** What went wrong, in this run of the node or an earlier one; empty if nothing did. */
+    /** What went wrong, in this run of the node or the last; empty if nothing did. */
     String fault() {
-        String earlier =
-                deaths < DEATHS_MAX ? DIED : "it was unwell or died twice with the candidates before this start";
-        return Objects.requireNonNullElse(fault.get(), deaths == 0 ? "" : earlier);
+        return Objects.requireNonNullElse(fault.get(), lastRun.fault());
     }
 
-    /** With how many deaths the next start begins if the process dies now. */
-    int deathsIfKilled(long nowNanos) {
-        boolean isOnProbation = phase == Phase.WAITING || nowNanos - takenNanos < PROBATION_NANOS;
-        return Math.min(DEATHS_MAX, deathsIfClosed() + (isOnProbation ? 1 : 0));
-    }
-
-    /** The same if the node is closed. One that was unwell does not try again. */
-    int deathsIfClosed() {
-        return fault.get() == null ? deaths : DEATHS_MAX;
+    /** What the next start has to know if this run ends now, {@code CLOSED} or {@code DIED}. */
+    LastRun ifEnded(LastRun how, long nowNanos) {
+        if (fault.get() != null) {
+            return LastRun.UNWELL;
+        } else if (!lastRun.allowsAnotherTry()) {
+            return lastRun;
+        } else if (phase != Phase.WAITING && nowNanos - takenNanos >= PROBATION_NANOS) {
+            return LastRun.WELL;
+        }
+        return lastRun == LastRun.WELL ? how : LastRun.ENDED_TWICE;
     }
 }

@@ -12,27 +12,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code trials}: for each rollout, how often this node has died with its candidates. A death is written down in advance, and
- * taken back if it does not come. A line with the format, then {@code <id> <deaths>} for each. Confined to the node loop.
+ * The file {@code trials}: for each rollout, how the {@link LastRun} of this node ended. A death is written down in advance, and
+ * taken back if it does not come. A line with the format, then {@code <id> <last run>} for each. Confined to the node loop.
  */
 final class TrialsFile {
 
     private static final Logger log = LoggerFactory.getLogger(TrialsFile.class);
     private static final String HEADER = "confab trials ";
     private static final int FORMAT = 1;
-    private static final Pattern LINE = Pattern.compile("(\\S+) ([0-9])");
 
     /** Entries of rollouts that the node does not know stay: its copy on disk may be older than they are. */
     private static final int ENTRIES_MAX = 2 * Rollouts.OPEN_MAX;
 
-    private final Map<String, Integer> deaths = new LinkedHashMap<>();
+    private final Map<String, LastRun> lastRuns = new LinkedHashMap<>();
     private @Nullable Path file;
     private boolean isDirty;
 
@@ -57,27 +54,32 @@ final class TrialsFile {
                 file = null;
                 return;
             }
-            lines.stream()
-                    .map(LINE::matcher)
-                    .filter(Matcher::matches)
-                    .forEach(line -> deaths.put(line.group(1), Integer.valueOf(line.group(2))));
+            lines.forEach(this::readLine);
         } catch (IOException e) {
             log.warn("{} cannot be read: {}; earlier deaths during rollouts are not counted", from, e.toString());
         }
     }
 
-    int deaths(String rollout) {
-        return deaths.getOrDefault(rollout, 0);
+    private void readLine(String line) {
+        for (LastRun each : LastRun.values()) {
+            if (line.endsWith(" " + each.name())) {
+                lastRuns.put(line.substring(0, line.indexOf(' ')), each);
+            }
+        }
     }
 
-    void set(String rollout, int count) {
-        isDirty |= count != deaths(rollout);
-        deaths.remove(rollout);
-        if (count > 0) {
-            deaths.put(rollout, count);
+    LastRun get(String rollout) {
+        return lastRuns.getOrDefault(rollout, LastRun.WELL);
+    }
+
+    void set(String rollout, LastRun lastRun) {
+        isDirty |= lastRun != get(rollout);
+        lastRuns.remove(rollout);
+        if (lastRun != LastRun.WELL) {
+            lastRuns.put(rollout, lastRun);
         }
-        if (deaths.size() > ENTRIES_MAX) {
-            deaths.remove(deaths.keySet().iterator().next());
+        if (lastRuns.size() > ENTRIES_MAX) {
+            lastRuns.remove(lastRuns.keySet().iterator().next());
         }
     }
 
@@ -89,7 +91,8 @@ final class TrialsFile {
         }
         isDirty = false;
         StringBuilder text = new StringBuilder(HEADER + FORMAT + "\n");
-        deaths.forEach((id, count) -> text.append(id).append(' ').append(count).append('\n'));
+        lastRuns.forEach((id, lastRun) ->
+                text.append(id).append(' ').append(lastRun.name()).append('\n'));
         return CompletableFuture.runAsync(() -> write(to, text.toString()), disk);
     }
 

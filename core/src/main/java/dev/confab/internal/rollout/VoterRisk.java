@@ -2,8 +2,11 @@ package dev.confab.internal.rollout;
 
 import dev.confab.gossip.wire.PeerId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -11,9 +14,10 @@ import java.util.stream.Collectors;
  * The voters as a step must see them: a value that kills its process must not kill the quorum that has to take it back. Immutable.
  *
  * @param members those that vote, and those that are about to
+ * @param gone voters that are dead or have left
  * @param withCandidates the nodes in any open rollout for nodes
  */
-record VoterRisk(PeerId leader, Set<PeerId> voting, Set<PeerId> members, Set<PeerId> withCandidates) {
+record VoterRisk(PeerId leader, Set<PeerId> voting, Set<PeerId> members, Set<PeerId> gone, Set<PeerId> withCandidates) {
 
     static int minorityOf(int voters) {
         return Math.max(0, voters - 1) / 2;
@@ -35,8 +39,22 @@ record VoterRisk(PeerId leader, Set<PeerId> voting, Set<PeerId> members, Set<Pee
         return admissible;
     }
 
-    /** No step leads here, but a recovery can. */
-    boolean hasMajorityWithCandidates() {
-        return 2 * voting.stream().filter(withCandidates::contains).count() > voting.size();
+    /** Why those nodes must give their candidates up. No step leads there, but the loss of a voter or a recovery can. */
+    Optional<String> danger(Collection<PeerId> holders, Reports reports) {
+        long atRisk = voting.stream()
+                .filter(voter -> withCandidates.contains(voter) || gone.contains(voter))
+                .count();
+        if (atRisk > minorityOf(voting.size()) && holders.stream().anyMatch(voting::contains)) {
+            return Optional.of("a voter is gone, and the quorum depends on one that has the candidates");
+        }
+        Set<PeerId> spares = reports.byNode().entrySet().stream()
+                .filter(entry -> entry.getValue().canVote() && !voting.contains(entry.getKey()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        return !gone.isEmpty()
+                        && withCandidates.containsAll(spares)
+                        && holders.stream().anyMatch(spares::contains)
+                ? Optional.of("a voter is gone, and all nodes that could replace it have candidates")
+                : Optional.empty();
     }
 }

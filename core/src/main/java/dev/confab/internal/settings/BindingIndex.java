@@ -62,12 +62,16 @@ final class BindingIndex {
         return interested;
     }
 
-    /** Those that have that namespace among their layers. */
-    synchronized List<Binding<?>> reading(String namespace) {
+    /** The views with bindings that have that namespace among their layers. */
+    synchronized List<LayeredView> viewsOver(String namespace) {
         return byView.keySet().stream()
                 .filter(view -> view.layers().namespaces().contains(namespace))
-                .flatMap(view -> in(view).stream())
                 .toList();
+    }
+
+    /** The bindings of these views. */
+    List<Binding<?>> reading(String namespace) {
+        return viewsOver(namespace).stream().flatMap(view -> in(view).stream()).toList();
     }
 
     /** Those that ask for anything. */

@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.settings.Rejection;
@@ -10,6 +11,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,9 +26,12 @@ public final class SettingUsage {
         this.rejections = rejections;
     }
 
-    /** Whether a change of one of those keys concerns a setting. */
-    public boolean readsAny(String namespace, Collection<String> keys) {
-        return concerned(namespace, keys).findAny().isPresent();
+    /** Returns a test of whether a change of a key in that namespace reaches a setting. */
+    public Predicate<String> reaches(String namespace) {
+        List<LayeredView> views = index.viewsOver(namespace);
+        return key -> views.stream()
+                .anyMatch(view -> !index.in(view, Set.of(key)).isEmpty()
+                        && !view.present().isHidden(namespace, key));
     }
 
     /** The keys that settings over that namespace look for or have read, in {@linkplain KeyGroups#uniform uniform} form. */

@@ -23,7 +23,10 @@ public final class SettingValue<T> {
     private final Origin origin;
     private final List<Candidates> forNode;
     private final List<Candidates> forRequests;
-    private final @Nullable RequestFilter onlyFilter; // with the next: the short way for a setting in one rollout
+
+    /** With {@link #onlyCandidate} the fast path for a setting in one rollout. */
+    private final @Nullable RequestFilter onlyFilter;
+
     private final T onlyCandidate;
 
     private final Object[] variants;

@@ -11,17 +11,17 @@ import java.util.Optional;
 /** Picks what the page shows of rollouts. */
 final class RolloutReader {
 
-    private static final int OPEN_MAX = 20;
-    private static final int ENDED_MAX = 2;
+    private static final int SHOWN_MAX = 20;
+    private static final int ENDED_SHOWN_MAX = 2;
     private static final int NAMES_MAX = 8;
 
     private RolloutReader() {}
 
     static List<StatusReport.RolloutView> read(RolloutStatuses statuses, boolean hasValues) {
-        List<RolloutStatus> latest = statuses.latest(OPEN_MAX);
+        List<RolloutStatus> latest = statuses.latest(SHOWN_MAX);
         long open = latest.stream().filter(rollout -> rollout.phase().isOpen()).count();
         return latest.stream()
-                .limit(open + ENDED_MAX)
+                .limit(open + ENDED_SHOWN_MAX)
                 .map(rollout -> view(rollout, hasValues))
                 .toList();
     }
@@ -46,7 +46,7 @@ final class RolloutReader {
                 keys.size(),
                 rollout.nodes().stream().limit(NAMES_MAX).toList(),
                 rollout.nodes().size(),
-                Excerpt.of(rollout.here()),
+                Excerpt.of(rollout.localState()),
                 rollout.phase().isOpen() ? "confab rollout abort " + rollout.id() : null);
     }
 

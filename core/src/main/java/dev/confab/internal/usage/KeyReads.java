@@ -5,6 +5,7 @@ import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.watch.Selection;
+import dev.confab.internal.watch.WatchUsage;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
@@ -23,7 +24,8 @@ record KeyReads(Set<String> settingKeys, Set<String> watchedKeys, Set<String> wa
     static KeyReads of(ReadPath reads, String namespace) {
         Set<String> keys = new HashSet<>();
         Set<String> prefixes = new HashSet<>();
-        for (Selection selection : reads.watches().selections(namespace)) {
+        WatchUsage watches = reads.watches().usage(namespace);
+        for (Selection selection : watches.selections()) {
             if (selection instanceof Selection.Key key) {
                 keys.add(key.key());
             } else {
@@ -31,7 +33,7 @@ record KeyReads(Set<String> settingKeys, Set<String> watchedKeys, Set<String> wa
             }
         }
         Set<String> missing = new HashSet<>(reads.settings().usage().missing(namespace));
-        missing.addAll(reads.watches().missing(namespace));
+        missing.addAll(watches.missing());
         return new KeyReads(reads.settings().usage().keys(namespace), keys, prefixes, missing);
     }
 

@@ -22,7 +22,6 @@ import dev.confab.watch.WatchEvent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +35,6 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Brings what the replica applies to the subscriptions of a node. A subscription begins at exactly one state, the one that can
@@ -174,26 +172,8 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     }
 
     /** What is listened to in that namespace, also through layers. */
-    public Set<Selection> selections(String namespace) {
-        return all().stream()
-                .filter(each -> each.namespaces().contains(namespace))
-                .map(WatchSubscription::selection)
-                .collect(Collectors.toSet());
-    }
-
-    /** The single keys that are listened to in that namespace, and that none of the listener's layers has. */
-    public Set<String> missing(String namespace) {
-        State state = readableState.state();
-        Set<String> missing = new HashSet<>();
-        for (WatchSubscription each : all()) {
-            if (each.selection() instanceof Selection.Key one
-                    && each.namespaces().contains(namespace)
-                    && each.namespaces().stream()
-                            .allMatch(name -> state.namespace(name).value(one.key()) == null)) {
-                missing.add(one.key());
-            }
-        }
-        return missing;
+    public WatchUsage usage(String namespace) {
+        return new WatchUsage(namespace, readableState.state(), all());
     }
 
     private List<WatchSubscription> all() {
@@ -209,13 +189,21 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
 
     void onListenerFailed(WatchSubscription subscription, WatchEvent event, Throwable cause) {
         for (Candidates candidates : Candidates.forNode(readableState.state().candidates())) {
-            if (event.changes().stream()
-                    .anyMatch(change -> candidates.has(subscription.namespaces(), change.key(), change.newValue()))) {
+            if (brings(event, candidates, subscription)) {
                 faults.report(
                         candidates.rollout(),
                         subscription + " threw " + cause.getClass().getName());
             }
         }
+    }
+
+    /** A complete event tells of a removal by leaving the key out. */
+    private static boolean brings(WatchEvent event, Candidates candidates, WatchSubscription subscription) {
+        List<String> namespaces = subscription.namespaces();
+        return event.isComplete()
+                ? subscription.selection().matchesAny(Candidates.keys(List.of(candidates), namespaces))
+                : event.changes().stream()
+                        .anyMatch(change -> candidates.has(namespaces, change.key(), change.newValue()));
     }
 
     /** How long listeners took. */

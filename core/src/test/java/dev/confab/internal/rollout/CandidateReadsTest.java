@@ -121,6 +121,32 @@ final class CandidateReadsTest {
         assertThat(heard).containsExactly(true);
     }
 
+    @Test
+    void shouldBlameARemovalForAListenerThatThrowsOnItsFirstEvent() {
+        node.put(APP, "size", "7");
+        node.take(Audience.nodes(), new Operation.Remove(APP, "size"));
+
+        node.watches.listen(
+                APP,
+                Watch.key("size").withPresent(),
+                event -> heard.add(event.changes().get(0)));
+        node.settle();
+
+        assertThat(node.faults).hasSize(1);
+    }
+
+    @Test
+    void shouldNotCountReadersFromWhomAHigherLayerHidesTheKey() {
+        Layers layers = new Layers(List.of(), List.of(APP, "low"));
+        node.put(APP, "size", "7");
+        node.settings.setting(layers, "size", ValueType.of(Integer.class), 1).onChange((before, now) -> {});
+        node.watches.listen(node.views.of(layers), Watch.namespace(), event -> {});
+
+        assertThat(node.settings.usage().reaches(APP)).accepts("size");
+        assertThat(node.settings.usage().reaches("low")).rejects("size");
+        assertThat(node.watches.usage("low").reached(List.of("size", "other"))).containsExactly("other");
+    }
+
     private Setting<Integer> size() {
         return node.settings.setting(Layers.of(APP), "size", ValueType.of(Integer.class), 1);
     }

@@ -6,14 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.replica.Layers;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.watch.ManualExecutor;
 import dev.confab.replica.BoundExceededException;
 import dev.confab.rollout.Audience;
+import dev.confab.settings.Subject;
+import dev.confab.settings.ValueType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -34,6 +38,7 @@ final class CandidateTrialsTest {
     private HealthChecks checks;
     private CandidateTrials trials;
     private long now;
+    private boolean hasTold = true;
 
     @Test
     void shouldShowCandidatesOnlyOnceTheDiskKnowsOfThem() {
@@ -45,7 +50,7 @@ final class CandidateTrialsTest {
 
         assertThat(taken).isDone();
         assertThat(hasCandidate()).isTrue();
-        assertThat(directory.resolve("trials")).hasContent("confab trials 1\nr2 1\n");
+        assertThat(directory.resolve("trials")).hasContent("confab trials 1\nr2 DIED\n");
     }
 
     @Test
@@ -64,13 +69,13 @@ final class CandidateTrialsTest {
         run(59);
         start();
         assertThat(hasCandidate()).isTrue();
-        assertThat(trial().fault()).isEqualTo(Trial.DIED);
+        assertThat(trial().fault()).isEqualTo(LastRun.DIED.fault());
 
         run(59);
         start();
 
         assertThat(hasCandidate()).isFalse();
-        assertThat(trials.problem()).get().asString().contains("died twice");
+        assertThat(trials.problem()).get().asString().contains("ended twice");
     }
 
     @Test
@@ -78,7 +83,7 @@ final class CandidateTrialsTest {
         start();
         run(61);
         start();
-        trials.close();
+        trials.close(now);
         disk.runAll();
 
         start();
@@ -110,7 +115,7 @@ final class CandidateTrialsTest {
             trials.onTick(now += SECOND);
         }
 
-        assertThat(trial().wellNanos()).isEqualTo(3 * SECOND);
+        assertThat(finding().wellNanos()).isEqualTo(3 * SECOND);
         assertThat(trial().fault()).isEqualTo("check db did not return within 10s");
     }
 
@@ -144,6 +149,45 @@ final class CandidateTrialsTest {
         assertThatThrownBy(() -> checks.add("db", () -> true)).isInstanceOf(BoundExceededException.class);
     }
 
+    @Test
+    void shouldStartWithoutCandidatesAfterTwoStartsThatFailedAndClosedTheNode() {
+        for (int i = 0; i < 2; i++) {
+            start();
+            trials.close(now);
+            disk.runAll();
+        }
+
+        start();
+
+        assertThat(hasCandidate()).isFalse();
+    }
+
+    @Test
+    void shouldObserveRequestsFromTheFirstOn() {
+        start();
+        run(100);
+
+        node.settings
+                .setting(Layers.of("app"), "a", ValueType.of(String.class), "")
+                .get(Subject.of(1));
+
+        run(60);
+        assertThat(finding().servedStep()).isZero();
+        run(1);
+        assertThat(finding().servedStep()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldNotCountTimeInWhichALaterListenerBlocks() {
+        start();
+        run(3);
+
+        hasTold = false;
+        run(60);
+
+        assertThat(finding().wellNanos()).isEqualTo(2 * SECOND);
+    }
+
     /** A new process on the same directory, with an open rollout. */
     private void create() {
         node = new SteppedNode();
@@ -151,7 +195,7 @@ final class CandidateTrialsTest {
         checks = new HealthChecks(checkThreads);
         trials = new CandidateTrials(
                 new Member(SteppedNode.NAME, new Address("n", 1), 1),
-                new CandidateTrials.Host(node.overlay, revision -> true, disk),
+                new CandidateTrials.Host(node.overlay, revision -> hasTold, disk),
                 new TrialsFile(directory),
                 checks);
     }
@@ -167,6 +211,10 @@ final class CandidateTrialsTest {
             checkThreads.runAll();
             trials.onTick(now += SECOND);
         }
+    }
+
+    private NodeReport.Finding finding() {
+        return trial().finding(new BitSet());
     }
 
     private Trial trial() {

@@ -16,6 +16,7 @@ import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,10 +27,13 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** One rollout in virtual time: the state machine, an observer on each voter, and nodes that answer as a test says. */
+/** One rollout in virtual time: the state machine, a judge on each voter, and nodes that answer as a test says. */
 final class SimulatedRollout {
 
     static final int OBSERVED_SECONDS = 60;
+
+    /** Of a node that reads both keys of two. */
+    static final BitSet BOTH_KEYS = BitSet.valueOf(new long[] {3});
 
     private static final long SECOND = 1_000_000_000;
 
@@ -37,6 +41,7 @@ final class SimulatedRollout {
     final Map<PeerId, Member> nodes = new TreeMap<>();
     final List<PeerId> voters = new ArrayList<>();
     final Set<PeerId> silent = new HashSet<>();
+    final Set<PeerId> withDisk = new HashSet<>();
     final Set<PeerId> outdated = new HashSet<>();
     final Set<PeerId> inOtherRollouts = new HashSet<>();
     final Map<PeerId, Long> starts = new HashMap<>();
@@ -44,7 +49,7 @@ final class SimulatedRollout {
     boolean hasLeader = true;
     int term = 1;
 
-    private final Map<PeerId, RolloutObserver> observers = new HashMap<>();
+    private final Map<PeerId, RolloutJudge> judges = new HashMap<>();
     private final Map<PeerId, Long> takenNanos = new HashMap<>();
     private long now = -100 * SECOND;
 
@@ -102,32 +107,36 @@ final class SimulatedRollout {
 
     private void round(RolloutRecord rollout) {
         holders().forEach(node -> takenNanos.putIfAbsent(node, now));
-        voters.forEach(voter -> observers
-                .computeIfAbsent(voter, absent -> new RolloutObserver(rollout))
-                .look(rollout, hasLeader && voter.equals(leader()) ? term : 0, nodes, now));
+        voters.forEach(voter -> judges.computeIfAbsent(voter, absent -> new RolloutJudge(rollout))
+                .beginRound(rollout, hasLeader && voter.equals(leader()) ? term : 0, nodes, now));
         if (hasLeader) {
-            RolloutObserver observer = observers.get(leader());
+            RolloutJudge judge = judges.get(leader());
+            Set<PeerId> atRisk = new HashSet<>(inOtherRollouts);
+            atRisk.addAll(holders());
+            Set<PeerId> gone = voters.stream()
+                    .filter(voter -> nodes.get(voter).state().isGone())
+                    .collect(Collectors.toSet());
+            VoterRisk risk = new VoterRisk(leader(), Set.copyOf(voters), Set.copyOf(voters), gone, atRisk);
             Map<PeerId, NodeReport> reports = nodes.values().stream()
-                    .filter(observer::needsReportOf)
+                    .filter(node -> judge.needsReportOf(node, risk))
                     .map(Member::id)
                     .filter(node -> !silent.contains(node) && !outdated.contains(node))
                     .collect(Collectors.toMap(node -> node, node -> report(node, rollout)));
-            Set<PeerId> atRisk = new HashSet<>(inOtherRollouts);
-            atRisk.addAll(holders());
-            observer.decide(
-                            new Reports(reports, outdated),
-                            new VoterRisk(leader(), Set.copyOf(voters), Set.copyOf(voters), atRisk))
-                    .ifPresent(client::send);
+
+            judge.decide(new Reports(reports, outdated), risk).ifPresent(client::send);
         }
     }
 
     private NodeReport report(PeerId node, RolloutRecord rollout) {
         NodeReport.Finding well = new NodeReport.Finding(
-                true,
+                BOTH_KEYS,
                 now - takenNanos.getOrDefault(node, now + 1),
                 rollout.progress().step(),
                 "");
-        return NodeReport.decode(
-                new NodeReport(starts.getOrDefault(node, 0L), Map.of("r2", findings.apply(node, well))).encode());
+        return NodeReport.decode(new NodeReport(
+                        starts.getOrDefault(node, 0L),
+                        withDisk.contains(node),
+                        Map.of("r2", findings.apply(node, well)))
+                .encode());
     }
 }

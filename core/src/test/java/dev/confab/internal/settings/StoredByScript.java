@@ -10,7 +10,6 @@ import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
 import dev.confab.settings.Default;
-import dev.confab.settings.Reading;
 import dev.confab.settings.ValueType;
 import dev.confab.testing.CommitHistory;
 import java.util.ArrayList;
@@ -69,7 +68,7 @@ final class StoredByScript {
             return verdict(owner, state.revision(), left(state.namespace(UPPER)), right(state.namespace(LOWER)));
         } else if (stored instanceof LayeredValues values) {
             return verdict(owner, values.state().revision(), left(values.values()), right(values.values()));
-        } else if (stored instanceof Reading<?> reading) {
+        } else if (stored instanceof SettingValue<?> reading) {
             long revision = reading.origin().isDefault() ? 1 : reading.origin().revision();
             return reading.value() instanceof Pair pair
                     ? verdict(owner, revision, pair.left(), pair.right())

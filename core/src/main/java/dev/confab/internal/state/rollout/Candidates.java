@@ -95,14 +95,13 @@ public final class Candidates {
         return byNamespace.getOrDefault(namespace, InNamespace.NONE).values();
     }
 
-    /** Whether that is the candidate for the key in one of these namespaces; no value stands for a removal. */
+    /** Whether a candidate in one of these namespaces gives the key that value. A removal may uncover any value of a lower layer. */
     public boolean has(List<String> namespaces, String key, Optional<String> value) {
         return namespaces.stream()
                 .map(this::valuesIn)
-                .anyMatch(values -> values.containsKey(key)
-                        && Optional.ofNullable(values.get(key))
-                                .map(VersionedValue::value)
-                                .equals(value));
+                .filter(values -> values.containsKey(key))
+                .map(values -> Optional.ofNullable(values.get(key)).map(VersionedValue::value))
+                .anyMatch(candidate -> candidate.isEmpty() || candidate.equals(value));
     }
 
     /** Their keys in that namespace, in {@linkplain KeyGroups#uniform uniform} form. */

@@ -9,7 +9,9 @@ public final class RequestFilter {
     private final long rolloutHash;
     private final long threshold;
     private final LabelHashes required;
-    private final long onlyLabel; // mostly there is one, and subjects have no other: no search is needed then
+
+    /** Fast path: the hash of the single required label; -1 if there are none or several. */
+    private final long onlyLabel;
 
     private volatile boolean hasAdmitted;
 

@@ -24,7 +24,7 @@ public record RolloutPlan(Audience audience, List<Step> steps, Duration observat
             throw new IllegalArgumentException("a rollout must have 1 to " + STEPS_MAX + " steps, had " + steps.size()
                     + "; for instance steps(Step.percent(10), Step.percent(50))");
         }
-        if (audience.isRequests() && !steps.stream().allMatch(Step::isPercent)) {
+        if (audience.isForRequests() && !steps.stream().allMatch(Step::isPercent)) {
             throw new IllegalArgumentException("steps for requests must be in percent, were " + steps);
         }
         requireGrowing(steps);

@@ -22,7 +22,7 @@ public record RolloutProgress(RolloutPhase phase, int step, int requestedStep, A
 
     /** A share of requests needs no leader to choose it, so that step is taken at once. */
     RolloutProgress requesting(int number, RolloutPlan plan) {
-        return plan.audience().isRequests()
+        return plan.audience().isForRequests()
                 ? at(number, Admission.ofShare(plan.step(number).countOf(AudienceHash.POSITIONS)))
                 : new RolloutProgress(phase, step, number, admission, note);
     }

@@ -1,7 +1,6 @@
 package dev.confab.internal.state.rollout;
 
 import dev.confab.internal.state.Cause;
-import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +35,7 @@ public record RolloutRecord(
     }
 
     public boolean isForRequests() {
-        return plan.audience().isRequests();
+        return plan.audience().isForRequests();
     }
 
     /** The place of that node in the order in which nodes get the candidates. */
@@ -46,11 +45,9 @@ public record RolloutRecord(
 
     /** For instance {@code running, step 2 of 3 (10%)}. Part of the reasons of commits, so it changes only with the cluster's rules. */
     public String summary() {
-        return summary(progress.phase(), progress.step(), plan.steps());
-    }
-
-    public static String summary(RolloutPhase phase, int step, List<Step> steps) {
-        return phase
+        int step = progress.step();
+        List<Step> steps = plan.steps();
+        return progress.phase()
                 + (step == 0
                         ? ", before the first step"
                         : ", step " + step + " of " + steps.size() + " (" + size(steps.get(step - 1)) + ")");

@@ -69,7 +69,7 @@ public final class RolloutText {
     public static String of(RolloutPlan plan) {
         Audience audience = plan.audience();
         FieldWriter writer = new FieldWriter()
-                .number(audience.isRequests() ? 1 : 0)
+                .number(audience.isForRequests() ? 1 : 0)
                 .number(audience.labels().size());
         audience.labels().forEach((name, value) -> writer.text(name).text(value));
         writeList(writer, plan.steps());

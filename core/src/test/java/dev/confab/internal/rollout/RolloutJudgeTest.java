@@ -4,15 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Three voters and 37 followers; each step is observed for a minute. */
-final class RolloutObserverTest {
+final class RolloutJudgeTest {
 
     private SimulatedRollout fleet =
             new SimulatedRollout(3, 37, Audience.nodes(), Step.nodes(1), Step.percent(10), Step.percent(50));
@@ -67,7 +69,7 @@ final class RolloutObserverTest {
         fleet.run(600);
         assertThat(fleet.summary()).startsWith("paused, step 1");
 
-        fleet.findings = (node, well) -> new NodeReport.Finding(true, 0, 0, "check db failed");
+        fleet.findings = (node, well) -> new NodeReport.Finding(well.keysRead(), 0, 0, "check db failed");
         fleet.run(1);
 
         assertThat(fleet.summary()).startsWith("aborted").endsWith("check db failed");
@@ -97,7 +99,7 @@ final class RolloutObserverTest {
 
     @Test
     void shouldPauseIfTheCandidatesAreNotApplied() {
-        fleet.findings = (node, well) -> NodeReport.Finding.without(true);
+        fleet.findings = (node, well) -> NodeReport.Finding.without(well.keysRead());
 
         fleet.run(600);
 
@@ -107,8 +109,8 @@ final class RolloutObserverTest {
     @Test
     void shouldReplaceANodeThatLeftOnlyWhenItIsResumed() {
         fleet.stop(canary(), MemberState.LEFT);
-        fleet.run(600);
-        assertThat(fleet.summary()).startsWith("paused, step 1").contains("0 of 1 node stayed");
+        fleet.run(31);
+        assertThat(fleet.summary()).startsWith("paused, step 1").contains("have left");
         assertThat(fleet.holders()).hasSize(1);
 
         fleet.control(RolloutAction.RESUME);
@@ -119,7 +121,8 @@ final class RolloutObserverTest {
 
     @Test
     void shouldNotPromoteWhatNoReaderHasTried() {
-        fleet.findings = (node, well) -> new NodeReport.Finding(fleet.voters.contains(node), well.wellNanos(), 0, "");
+        fleet.findings = (node, well) -> new NodeReport.Finding(
+                fleet.voters.contains(node) ? well.keysRead() : well.keysRead().get(0, 1), well.wellNanos(), 0, "");
 
         fleet.run(600);
 
@@ -144,17 +147,54 @@ final class RolloutObserverTest {
         fleet.voters.add(canary);
         fleet.run(1);
 
-        assertThat(fleet.summary()).startsWith("aborted").contains("majority");
+        assertThat(fleet.summary()).startsWith("aborted").contains("quorum depends");
     }
 
     @Test
     void shouldNeedARequestAtEachStep() {
         fleet = new SimulatedRollout(3, 0, Audience.requests(), Step.percent(1), Step.percent(50));
-        fleet.findings = (node, well) -> new NodeReport.Finding(true, well.wellNanos(), 1, "");
+        fleet.findings = (node, well) -> new NodeReport.Finding(well.keysRead(), well.wellNanos(), 1, "");
 
         fleet.run(600);
 
         assertThat(fleet.summary()).startsWith("paused, step 2").contains("no request");
+    }
+
+    @Test
+    void shouldAbortIfTheQuorumComesToDependOnAVoterWithCandidates() {
+        fleet = new SimulatedRollout(3, 0, Audience.nodes(), Step.nodes(1));
+        PeerId canary = canary();
+
+        fleet.stop(fleet.voters.get(canary.equals(fleet.voters.get(0)) ? 2 : 0), MemberState.LEFT);
+        fleet.run(1);
+
+        assertThat(fleet.summary()).startsWith("aborted").contains("quorum depends");
+    }
+
+    @Test
+    void shouldAbortIfOnlyNodesWithCandidatesCouldReplaceAVoter() {
+        fleet.withDisk.addAll(fleet.nodes.keySet());
+        PeerId canary = canary();
+        fleet.stop(fleet.voters.get(0), MemberState.LEFT);
+        fleet.run(1);
+        assertThat(fleet.summary()).startsWith("running");
+
+        fleet.withDisk.retainAll(Set.of(canary));
+        fleet.run(1);
+
+        assertThat(fleet.summary()).startsWith("aborted").contains("could replace it");
+    }
+
+    @Test
+    void shouldAbortIfANodeLeavesAgainAndAgain() {
+        PeerId canary = canary();
+        fleet.stop(canary, MemberState.LEFT);
+        fleet.run(1);
+
+        fleet.nodes.put(canary, new Member(canary, fleet.nodes.get(canary).address(), 2).as(MemberState.LEFT));
+        fleet.run(1);
+
+        assertThat(fleet.summary()).startsWith("aborted").contains("restarted");
     }
 
     private PeerId canary() {

@@ -7,8 +7,10 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.rollout.Admission;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.rollout.Audience;
 import dev.confab.rollout.RolloutPhase;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -23,11 +25,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides from the nodes' reports what becomes of one open rollout. Stepped from outside: {@link #look} before each round of questions,
- * and {@link #decide} after it. Voters that do not lead only look, so that a new leader knows who was alive with the candidates. Confined
+ * Decides from the nodes' reports what becomes of one open rollout. Stepped from outside: {@link #beginRound} before each round of questions,
+ * and {@link #decide} after it. Voters that do not lead only begin rounds, so that a new leader knows who was alive with the candidates. Confined
  * to the node loop.
  */
-final class RolloutObserver {
+final class RolloutJudge {
 
     /** How long it waits for nodes to admit, and for evidence beyond a second observation time, before it pauses. */
     static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -45,11 +47,21 @@ final class RolloutObserver {
     /** A node that was seen alive while the rollout included it. */
     private static final class Holder {
         private final Set<Long> starts = new HashSet<>();
-        private boolean isNewcomer = true; // it came during this observation, so the step does not wait for it
+        private final Set<Long> departures = new HashSet<>(); // incarnations: a short run may end before it is asked
+        private boolean hasLeft;
+        private boolean isNewcomer =
+                true; // it came during this observation, so the step waits only until it has applied them
         private boolean isUnaffected; // the candidates cannot reach its application
+
+        void see(Member node) {
+            hasLeft = node.state() == MemberState.LEFT;
+            if (hasLeft) {
+                departures.add(node.incarnation());
+            }
+        }
     }
 
-    RolloutObserver(RolloutRecord rollout) {
+    RolloutJudge(RolloutRecord rollout) {
         this.rollout = rollout;
     }
 
@@ -58,7 +70,7 @@ final class RolloutObserver {
      *
      * @param ledTerm 0 if this node does not lead
      */
-    void look(RolloutRecord latest, long ledTerm, Map<PeerId, Member> known, long nowNanos) {
+    void beginRound(RolloutRecord latest, long ledTerm, Map<PeerId, Member> known, long nowNanos) {
         boolean beginsAgain = latest.revision() != rollout.revision() || ledTerm != term;
         rollout = latest;
         term = ledTerm;
@@ -67,37 +79,49 @@ final class RolloutObserver {
         known.values().stream()
                 .filter(node -> node.state() == MemberState.ALIVE && mayHold(node))
                 .forEach(node -> holders.computeIfAbsent(node.id(), absent -> new Holder()));
+        holders.forEach((node, holder) -> holder.see(Objects.requireNonNull(known.get(node))));
         if (beginsAgain) {
+            holders.values().removeIf(holder -> holder.hasLeft);
             sinceNanos = nowNanos;
             holders.values().forEach(holder -> {
                 holder.isNewcomer = false;
                 holder.starts.clear();
+                holder.departures.clear();
             });
         }
         observedNanos = nowNanos - sinceNanos;
     }
 
     private boolean mayHold(@Nullable Member node) {
-        return node != null && node.state() != MemberState.LEFT && NodeAudience.includes(rollout, node);
+        return node != null && NodeAudience.includes(rollout, node);
     }
 
-    /** Whether the next round has to ask that node. All are asked only to choose nodes, and before a promotion. */
-    boolean needsReportOf(Member node) {
+    /** Whether the next round has to ask that node. All are asked only to choose nodes, before a promotion, and if a voter is gone. */
+    boolean needsReportOf(Member node, VoterRisk voters) {
+        boolean asksAll = isStepRequested()
+                || (isObserved() && isLastStep())
+                || !voters.gone().isEmpty();
         return holders.containsKey(node.id())
-                || (!node.state().isGone() && (isStepRequested() || (isObserved() && isLastStep())));
+                ? node.state() != MemberState.LEFT
+                : asksAll && !node.state().isGone();
     }
 
     Optional<Command> decide(Reports reports, VoterRisk voters) {
         holders.forEach((node, holder) -> update(node, holder, reports));
         List<PeerId> affected = holders.entrySet().stream()
-                .filter(entry -> !entry.getValue().isUnaffected)
+                .filter(entry -> !entry.getValue().isUnaffected && !entry.getValue().hasLeft)
                 .map(Map.Entry::getKey)
                 .toList();
-        Optional<String> fault = fault(reports, voters);
+        Optional<String> fault =
+                fault(reports).or(() -> rollout.isForRequests() ? Optional.empty() : voters.danger(affected, reports));
         if (fault.isPresent()) {
             return control(RolloutAction.ABORT, fault.get());
         } else if (isStepRequested()) {
             return admit(reports, voters);
+        } else if (affected.isEmpty() && !rollout.isForRequests() && isRunning()) {
+            return pauseAfter(
+                    PATIENCE_NANOS,
+                    "too little evidence: all nodes with the candidates have left; resume it to choose others");
         }
         return isObserved() ? conclude(reports, affected) : Optional.empty();
     }
@@ -108,16 +132,13 @@ final class RolloutObserver {
             holder.starts.add(report.start());
             report.about(rollout.id())
                     .ifPresent(finding -> holder.isUnaffected =
-                            rollout.isForRequests() && !finding.isReader() && finding.servedStep() == 0);
+                            rollout.isForRequests() && finding.keysRead().isEmpty() && finding.servedStep() == 0);
         } else if (reports.outdated().contains(node)) {
             holder.isUnaffected = true;
         }
     }
 
-    private Optional<String> fault(Reports reports, VoterRisk voters) {
-        if (!rollout.isForRequests() && voters.hasMajorityWithCandidates()) {
-            return Optional.of("a majority of the voters has candidates");
-        }
+    private Optional<String> fault(Reports reports) {
         return holders.entrySet().stream()
                 .flatMap(entry -> fault(entry.getKey(), entry.getValue(), reports)
                         .map(fault -> "node " + entry.getKey() + ": " + fault)
@@ -132,9 +153,9 @@ final class RolloutObserver {
         if (reported.isPresent() || holder.isUnaffected) {
             return reported;
         } else if (Objects.requireNonNull(nodes.get(node)).state() == MemberState.DEAD && !reports.hasAnswered(node)) {
-            return Optional.of(Trial.DIED);
+            return Optional.of(LastRun.DIED.fault());
         }
-        return holder.starts.size() > RESTARTS_MAX
+        return holder.starts.size() > RESTARTS_MAX || holder.departures.size() >= RESTARTS_MAX
                 ? Optional.of("it restarted " + RESTARTS_MAX + " times during the step")
                 : Optional.empty();
     }
@@ -143,10 +164,14 @@ final class RolloutObserver {
         Admission admission = StepPlanner.admission(rollout, nodes.values(), reports, voters);
         return admission.nodes() > 0
                 ? Optional.of(new Command.AdmitNodes(rollout.id(), rollout.revision(), admission))
-                : pauseAfter(
-                        PATIENCE_NANOS,
-                        "none of the " + rollout.plan().audience()
-                                + " can take it: the leader and a majority of the voters never do");
+                : pauseAfter(PATIENCE_NANOS, whyNobody());
+    }
+
+    private String whyNobody() {
+        Audience audience = rollout.plan().audience();
+        return nodes.values().stream().anyMatch(node -> !node.state().isGone() && NodeAudience.matches(audience, node))
+                ? "none of the " + audience + " can take it: the leader and a majority of the voters never do"
+                : "there are no " + audience;
     }
 
     private Optional<Command> conclude(Reports reports, List<PeerId> affected) {
@@ -154,7 +179,8 @@ final class RolloutObserver {
         List<PeerId> well = affected.stream()
                 .filter(node -> says(reports, node, finding -> finding.wellNanos() >= observation.toNanos()))
                 .toList();
-        Optional<String> gap = unproven(reports, affected, Set.copyOf(well)).or(() -> untried(reports, well));
+        Optional<String> gap =
+                awaitedNode(reports, affected, Set.copyOf(well)).or(() -> missingEvidence(reports, well));
         return gap.isPresent()
                 ? pauseAfter(2 * observation.toNanos() + PATIENCE_NANOS, "too little evidence: " + gap.get())
                 : control(
@@ -164,11 +190,13 @@ final class RolloutObserver {
     }
 
     /** The first node that the step still waits for. */
-    private Optional<String> unproven(Reports reports, List<PeerId> affected, Set<PeerId> well) {
+    private Optional<String> awaitedNode(Reports reports, List<PeerId> affected, Set<PeerId> well) {
         for (PeerId node : affected) {
             if (!reports.hasAnswered(node)) {
                 return Optional.of("node " + node + " does not answer");
-            } else if (!well.contains(node) && !Objects.requireNonNull(holders.get(node)).isNewcomer) {
+            } else if (!well.contains(node)
+                    && !(Objects.requireNonNull(holders.get(node)).isNewcomer
+                            && says(reports, node, finding -> finding.wellNanos() >= 0))) {
                 return Optional.of(
                         "node " + node + " has not applied the candidates for long enough; a listener may be blocked");
             }
@@ -177,7 +205,7 @@ final class RolloutObserver {
     }
 
     /** Why the nodes that stayed well prove nothing. */
-    private Optional<String> untried(Reports reports, List<PeerId> well) {
+    private Optional<String> missingEvidence(Reports reports, List<PeerId> well) {
         if (rollout.isForRequests()) {
             return anySays(
                             reports,
@@ -185,17 +213,23 @@ final class RolloutObserver {
                             finding ->
                                     finding.servedStep() == rollout.progress().step())
                     ? Optional.empty()
-                    : Optional.of("no request has read a candidate during this step");
+                    : Optional.of("no request has read a candidate early enough in this step");
         }
         int admitted = rollout.progress().admission().nodes();
         if (2 * well.size() < admitted) {
             return Optional.of(well.size() + " of " + Wording.nodes(admitted) + " stayed, the others have left");
         }
         return isLastStep()
-                        && !anySays(reports, well, NodeReport.Finding::isReader)
-                        && anySays(reports, reports.byNode().keySet(), NodeReport.Finding::isReader)
-                ? Optional.of("only nodes without the candidates have settings or listeners on their keys")
+                        && !keysRead(reports, well)
+                                .equals(keysRead(reports, reports.byNode().keySet()))
+                ? Optional.of("only nodes without the candidates have settings or listeners on one of their keys")
                 : Optional.empty();
+    }
+
+    private BitSet keysRead(Reports reports, Collection<PeerId> some) {
+        BitSet keys = new BitSet();
+        some.forEach(node -> reports.finding(node, rollout.id()).ifPresent(finding -> keys.or(finding.keysRead())));
+        return keys;
     }
 
     private boolean anySays(Reports reports, Collection<PeerId> some, Predicate<NodeReport.Finding> test) {
@@ -218,9 +252,12 @@ final class RolloutObserver {
         return rollout.progress().requestedStep() > 0;
     }
 
+    private boolean isRunning() {
+        return rollout.progress().phase() == RolloutPhase.RUNNING;
+    }
+
     private boolean isObserved() {
-        return rollout.progress().phase() == RolloutPhase.RUNNING
-                && observedNanos >= rollout.plan().observation().toNanos();
+        return isRunning() && observedNanos >= rollout.plan().observation().toNanos();
     }
 
     private boolean isLastStep() {

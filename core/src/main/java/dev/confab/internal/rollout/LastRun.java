@@ -1,0 +1,27 @@
+package dev.confab.internal.rollout;
+
+/** How the last run of this node ended with the candidates of a rollout. The names are in the {@link TrialsFile}. */
+enum LastRun {
+    /** It did not have them, or outlived the first minute. */
+    WELL(""),
+    /** It was closed within a minute. That may be a deployment, or a start that failed and ran its shutdown hooks. */
+    CLOSED(""),
+    DIED("it died after it took the candidates"),
+    ENDED_TWICE("it ended twice within a minute of taking the candidates"),
+    UNWELL("it was unwell with the candidates before it restarted");
+
+    private final String fault;
+
+    LastRun(String fault) {
+        this.fault = fault;
+    }
+
+    /** What the leader is told; empty if that is no reason to abort. */
+    String fault() {
+        return fault;
+    }
+
+    boolean allowsAnotherTry() {
+        return this != ENDED_TWICE && this != UNWELL;
+    }
+}

@@ -1,0 +1,57 @@
+package dev.confab.internal.watch;
+
+import dev.confab.internal.replica.LayeredView;
+import dev.confab.internal.state.State;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** What is listened to in one namespace at one moment, also through layers. Thread-safe. */
+public final class WatchUsage {
+
+    private final String namespace;
+    private final State state;
+    private final List<WatchSubscription> subscriptions;
+
+    WatchUsage(String namespace, State state, List<WatchSubscription> all) {
+        this.namespace = namespace;
+        this.state = state;
+        this.subscriptions = all.stream()
+                .filter(each -> each.namespaces().contains(namespace))
+                .toList();
+    }
+
+    public Set<Selection> selections() {
+        return subscriptions.stream().map(WatchSubscription::selection).collect(Collectors.toSet());
+    }
+
+    /** The single keys that are listened to, and that none of the listener's layers has. */
+    public Set<String> missing() {
+        Set<String> missing = new HashSet<>();
+        for (WatchSubscription each : subscriptions) {
+            if (each.selection() instanceof Selection.Key one
+                    && each.namespaces().stream()
+                            .allMatch(name -> state.namespace(name).value(one.key()) == null)) {
+                missing.add(one.key());
+            }
+        }
+        return missing;
+    }
+
+    /** Those of the keys whose change reaches a listener. */
+    public Set<String> reached(Collection<String> keys) {
+        NavigableMap<String, String> unreached = new TreeMap<>();
+        keys.forEach(key -> unreached.put(key, key));
+        for (WatchSubscription each : subscriptions) {
+            each.selection().of(unreached).stream()
+                    .filter(key -> !(each.subject() instanceof LayeredView view
+                            && view.present().isHidden(namespace, key)))
+                    .forEach(unreached::remove);
+        }
+        return keys.stream().filter(key -> !unreached.containsKey(key)).collect(Collectors.toSet());
+    }
+}
