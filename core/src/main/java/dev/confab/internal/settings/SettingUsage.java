@@ -1,8 +1,10 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.KeyGroups;
+import dev.confab.internal.state.Namespace;
 import dev.confab.settings.Rejection;
 import java.util.Collection;
 import java.util.HashSet;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -49,12 +52,20 @@ public final class SettingUsage {
     }
 
     private static Stream<String> missing(Binding<?> binding) {
-        EffectiveTexts texts = new EffectiveTexts(binding.view().present());
+        LayeredValues values = binding.view().present();
+        EffectiveTexts texts = new EffectiveTexts(values);
         String name = binding.recipe().name();
         return binding.handle().asked().keys().stream()
                 .map(key -> key.equals(KeyGroups.uniform(name)) ? name : key)
-                .filter(key ->
-                        texts.spellings(key).isEmpty() && texts.below(key).isEmpty());
+                .filter(key -> texts.spellings(key).isEmpty() && !hasBelow(values.values(), KeyGroups.uniform(key)));
+    }
+
+    /** In the index of all keys, which is made once: one for each prefix would look through all keys again. */
+    private static boolean hasBelow(Namespace values, String uniform) {
+        SortedMap<String, List<String>> all = values.keysLike("");
+        return Stream.of('.', '[')
+                .anyMatch(next ->
+                        !all.subMap(uniform + next, uniform + (char) (next + 1)).isEmpty());
     }
 
     /**
