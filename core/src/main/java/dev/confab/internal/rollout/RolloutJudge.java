@@ -77,7 +77,7 @@ final class RolloutJudge {
         nodes = known;
         holders.keySet().removeIf(node -> !mayHold(known.get(node)));
         known.values().stream()
-                .filter(node -> node.state() == MemberState.ALIVE && mayHold(node))
+                .filter(node -> !node.state().isGone() && mayHold(node))
                 .forEach(node -> holders.computeIfAbsent(node.id(), absent -> new Holder()));
         holders.forEach((node, holder) -> holder.see(Objects.requireNonNull(known.get(node))));
         if (beginsAgain) {
@@ -216,7 +216,7 @@ final class RolloutJudge {
                     : Optional.of("no request has read a candidate early enough in this step");
         }
         int admitted = rollout.progress().admission().nodes();
-        if (2 * well.size() < admitted) {
+        if (2 * well.size() <= admitted) {
             return Optional.of(well.size() + " of " + Wording.nodes(admitted) + " stayed, the others have left");
         }
         return isLastStep()

@@ -48,7 +48,7 @@ final class StepPlanner {
                         .reduce(before.threshold(), Math::max);
 
         List<PeerId> newVoters = voters.admissible(others, reports).stream()
-                .limit(missing - followers.size())
+                .limit(Math.max(0, missing - followers.size() - silentFollowers(rollout, nodes, reports, voters)))
                 .toList();
         List<String> admitted = new ArrayList<>(before.admittedVoters());
         List<String> excluded = new ArrayList<>();
@@ -62,5 +62,18 @@ final class StepPlanner {
                 .filter(before.excludedVoters()::contains)
                 .forEach(excluded::add);
         return new Admission(threshold, admitted, excluded, have + followers.size() + newVoters.size());
+    }
+
+    /** No voter takes the place of one of these: it may only be slow. */
+    private static long silentFollowers(
+            RolloutRecord rollout, Collection<Member> nodes, Reports reports, VoterRisk voters) {
+        return nodes.stream()
+                .filter(node -> !node.state().isGone()
+                        && NodeAudience.matches(rollout.plan().audience(), node))
+                .map(Member::id)
+                .filter(node -> !voters.members().contains(node)
+                        && !reports.hasAnswered(node)
+                        && !reports.outdated().contains(node))
+                .count();
     }
 }

@@ -197,6 +197,28 @@ final class RolloutJudgeTest {
         assertThat(fleet.summary()).startsWith("aborted").contains("restarted");
     }
 
+    @Test
+    void shouldPauseIfHalfOfTheNodesHaveLeft() {
+        fleet = new SimulatedRollout(3, 5, Audience.nodes(), Step.nodes(2));
+
+        fleet.stop(canary(), MemberState.LEFT);
+        fleet.run(600);
+
+        assertThat(fleet.summary()).startsWith("paused").contains("1 of 2 nodes stayed");
+    }
+
+    @Test
+    void shouldNotChooseAVoterInPlaceOfAFollowerThatAnswersLate() {
+        fleet = new SimulatedRollout(3, 1, Audience.nodes(), Step.nodes(1));
+        PeerId follower = PeerId.of("follower-0");
+        fleet.silent.add(follower);
+        fleet.run(1);
+
+        fleet.silent.clear();
+
+        assertThat(canary()).isEqualTo(follower);
+    }
+
     private PeerId canary() {
         fleet.run(2);
         return fleet.holders().get(0);
