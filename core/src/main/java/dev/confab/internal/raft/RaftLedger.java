@@ -169,7 +169,7 @@ public final class RaftLedger implements Ledger {
         try {
             CompletableFuture<?> started = isFounder ? engine.bootstrap(first) : engine.listen(first);
             started.whenComplete((done, failure) -> {
-                if (failure != null && voters.now().isMember(self) && !closed()) {
+                if (failure != null && isMember() && !closed()) {
                     listener.onFailure(failure);
                 }
             });
@@ -290,6 +290,12 @@ public final class RaftLedger implements Ledger {
         engine.close();
         changes.close();
         proposer.failAll("this node was closed; the batch may be committed");
+    }
+
+    /** By the engine itself, whose start fails if it hears meanwhile that it was replaced: {@link #voters} follows a tick later. */
+    private boolean isMember() {
+        return engine.context().getCluster().getMembers().stream()
+                .anyMatch(member -> member.memberId().equals(self.memberId()));
     }
 
     private CompletableFuture<Void> append(byte[] entry) {

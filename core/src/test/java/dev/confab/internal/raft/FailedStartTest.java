@@ -94,6 +94,35 @@ final class FailedStartTest {
         assertThat(disk.openFiles()).isZero();
     }
 
+    /** The news has to come between the engine's request to join and its answer, which no seam can force: hence many starts. */
+    @Test
+    void shouldNotFailIfItLearnsDuringItsStartThatItsVoteIsGone() {
+        VoterId self = VoterId.of(A);
+        VoterId other = VoterId.of(PeerId.of("b"));
+        RecordingListener listener = new RecordingListener();
+
+        for (int i = 0; i < 50; i++) {
+            CountingDisk empty = new CountingDisk();
+            LedgerOptions quick = new LedgerOptions(
+                    Path.of("."), true, directory -> empty, Duration.ofMillis(300), Duration.ofMillis(5));
+            try (Transport transport = new InMemoryNetwork().start("test", A);
+                    RaftLedger ledger = RaftLedger.start(
+                            self,
+                            List.of(self, other),
+                            quick,
+                            transport,
+                            peer -> Optional.empty(),
+                            Clock.systemUTC(),
+                            listener,
+                            failure -> {})) {
+                ledger.learn(new Voters(9, 9, List.of(new Voters.Seat(other, true)), true));
+                ledger.describe().thenCompose(first -> ledger.describe()).join(); // two turns of the engine
+            }
+        }
+
+        assertThat(listener.failures).isEmpty();
+    }
+
     private AcknowledgedPositionStore failing(AcknowledgedPositionStore stored) {
         disk.hasNoSpaceFor(".tmp");
         assertThatThrownBy(() -> stored.settle(new Position(1, 1))).isInstanceOf(StorageException.class);
