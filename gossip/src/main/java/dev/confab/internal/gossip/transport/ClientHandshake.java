@@ -64,7 +64,7 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
             Hello peer = HelloCodec.read(greeting, connectionContext.hello());
             cancelDeadline();
             connectionContext.trust(context.pipeline(), peer);
-            context.pipeline().addFirst(KeepAlive.NAME, KeepAlive.ofDialer(connectionContext.options()));
+            context.pipeline().addFirst(new KeepAlive.OfDialer(connectionContext.keepAliveTimer()));
             dialledConnection.complete(new DialledConnection(context.channel(), peer));
             context.pipeline().remove(this);
         } catch (StrangerException e) {

@@ -11,7 +11,12 @@ import io.netty.channel.EventLoop;
  * @param loop the one thread on which all connections of the node live
  */
 record ConnectionContext(
-        Hello self, TransportOptions options, SubjectHandlers subjectHandlers, Rejections rejections, EventLoop loop) {
+        Hello self,
+        TransportOptions options,
+        SubjectHandlers subjectHandlers,
+        Rejections rejections,
+        EventLoop loop,
+        KeepAliveTimer keepAliveTimer) {
 
     /** What this node says of itself by now. */
     Hello hello() {

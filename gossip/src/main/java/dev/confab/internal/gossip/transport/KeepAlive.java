@@ -1,128 +1,136 @@
 package dev.confab.internal.gossip.transport;
 
-import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.util.concurrent.ScheduledFuture;
+import io.netty.channel.ChannelPromise;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Ends a connection whose other side has fallen silent. TCP alone would keep it for a quarter of an hour, and after a healed
- * partition would wait up to two minutes before it tries again. The dialer asks after a silent tick; the listener also
- * speaks after a tick in which it heard something, so that a large frame on a slow link is no silence. Counts ticks rather
- * than time: a node that was stopped itself must not blame its peers. Confined to the transport thread.
+ * partition would wait up to two minutes before it tries again. Counts ticks rather than time: a node that was stopped itself
+ * must not blame its peers. Confined to the transport thread.
  *
- * <p>The dialer asks more rarely where it has sent nothing for a while, until it sends again: where all nodes are connected with
- * all others, asking would be the greater part of what they do. Even then it asks more often than the listener's patience lasts.
+ * <p>Any byte is a sign of life, so a connection with requests and replies needs no keep-alive frames. Peers of 0.1.0 use the same
+ * timeouts, so pings and pongs must not become rarer.
  */
-final class KeepAlive extends ChannelInboundHandlerAdapter {
+abstract sealed class KeepAlive extends ChannelDuplexHandler {
 
-    static final String NAME = "liveness";
+    /** {@link TransportOptions#silenceMax} in ticks. */
+    static final int SILENCE_TICKS = 4;
 
-    private static final int TICKS_PER_SILENCE = 4;
+    private final KeepAliveTimer timer;
 
-    /** After how many ticks without a message a connection is idle for its dialer. */
-    static final int IDLE_TICKS = 16;
-
-    /** How much longer a tick of an idle dialer is. */
-    static final int IDLE_FACTOR = 4;
-
-    private static final int SILENCES_OF_LISTENER = 3;
-
-    private final long tickNanos;
-    private final int silentTicksMax;
-    private final boolean isDialer;
-    private boolean hasHeard = true;
-    private int silentTicks;
-    private int ticksWithoutMessage;
-    private @Nullable ChannelHandlerContext context;
-    private @Nullable ScheduledFuture<?> next;
-
-    private KeepAlive(TransportOptions options, int silences, boolean isDialer) {
-        this.tickNanos = Math.max(1, options.silenceMax().toNanos() / TICKS_PER_SILENCE);
-        this.silentTicksMax = TICKS_PER_SILENCE * silences;
-        this.isDialer = isDialer;
-    }
-
-    static KeepAlive ofDialer(TransportOptions options) {
-        return new KeepAlive(options, 1, true);
-    }
-
-    /** More patient, so that it is the dialer who decides as a rule. */
-    static KeepAlive ofListener(TransportOptions options) {
-        return new KeepAlive(options, SILENCES_OF_LISTENER, false);
-    }
-
-    /** Says that the dialer sends a message. */
-    static void carries(Channel channel) {
-        KeepAlive keepAlive = channel.pipeline().get(KeepAlive.class);
-        if (keepAlive != null) {
-            keepAlive.carries();
-        }
-    }
-
-    private void carries() {
-        boolean wasIdle = isIdle();
-        ticksWithoutMessage = 0;
-        if (wasIdle && next != null) {
-            next.cancel(false);
-            silentTicks = 0;
-            schedule();
-        }
-    }
-
-    private boolean isIdle() {
-        return isDialer && ticksWithoutMessage >= IDLE_TICKS;
+    private KeepAlive(KeepAliveTimer timer) {
+        this.timer = timer;
     }
 
     @Override
-    public void handlerAdded(ChannelHandlerContext added) {
-        context = added;
-        schedule();
+    public void handlerAdded(ChannelHandlerContext context) {
+        timer.add(this, context);
     }
 
     @Override
-    public void handlerRemoved(ChannelHandlerContext removed) {
-        context = null;
-        if (next != null) {
-            next.cancel(false);
-        }
+    public void handlerRemoved(ChannelHandlerContext context) {
+        timer.remove(this);
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext from, Object message) {
-        hasHeard = true;
-        from.fireChannelRead(message);
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        onRead();
+        context.fireChannelRead(message);
     }
 
-    private void schedule() {
-        ChannelHandlerContext here = context;
-        if (here != null) {
-            next = here.executor().schedule(() -> onTick(here), pauseNanos(), TimeUnit.NANOSECONDS);
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        onWrite();
+        context.write(message, promise);
+    }
+
+    abstract void onRead();
+
+    abstract void onWrite();
+
+    abstract void onTick(ChannelHandlerContext context);
+
+    final void timeOut(ChannelHandlerContext context, int ticks) {
+        timer.remove(this);
+        context.fireExceptionCaught(new IOException("nothing was heard for " + timer.millis(ticks) + " ms"));
+    }
+
+    /** Expects to hear something after each write. Pings if that is overdue, or if the connection is idle. */
+    static final class OfDialer extends KeepAlive {
+
+        private static final int IDLE_TICKS = 2 * SILENCE_TICKS;
+
+        private boolean isWaiting;
+        private int waitedTicks;
+
+        /** Since the last write, not the last read: the listener counts what it hears. */
+        private int idleTicks;
+
+        OfDialer(KeepAliveTimer timer) {
+            super(timer);
         }
-    }
 
-    private long pauseNanos() {
-        return isIdle() ? IDLE_FACTOR * tickNanos : tickNanos;
-    }
+        @Override
+        void onRead() {
+            isWaiting = false;
+            waitedTicks = 0;
+        }
 
-    private void onTick(ChannelHandlerContext here) {
-        ticksWithoutMessage++;
-        if (hasHeard) {
-            hasHeard = false;
-            silentTicks = 0;
-            if (!isDialer) {
-                here.channel().writeAndFlush(new Frame.Pong());
+        @Override
+        void onWrite() {
+            isWaiting = true;
+            idleTicks = 0;
+        }
+
+        @Override
+        void onTick(ChannelHandlerContext context) {
+            idleTicks++;
+            if (isWaiting && ++waitedTicks > SILENCE_TICKS) {
+                timeOut(context, SILENCE_TICKS);
+            } else if (waitedTicks > OfListener.PONG_TICKS || idleTicks >= IDLE_TICKS) {
+                context.channel().writeAndFlush(new Frame.Ping());
             }
-        } else if (++silentTicks >= silentTicksMax) {
-            context = null; // no tick follows
-            long millis = TimeUnit.NANOSECONDS.toMillis(pauseNanos() * silentTicksMax);
-            here.fireExceptionCaught(new IOException("nothing was heard for " + millis + " ms"));
-        } else if (isDialer) {
-            here.channel().writeAndFlush(new Frame.Ping());
         }
-        schedule();
+    }
+
+    /**
+     * Confirms with one pong all reads that no reply has followed: one-way messages, and a large frame on a slow link, behind which
+     * a ping would wait. More patient, so that it is the dialer who decides as a rule.
+     */
+    static final class OfListener extends KeepAlive {
+
+        private static final int PONG_TICKS = 2;
+        private static final int SILENT_TICKS_MAX = 3 * SILENCE_TICKS;
+
+        private boolean isPongOwed;
+        private int owedTicks;
+        private int silentTicks;
+
+        OfListener(KeepAliveTimer timer) {
+            super(timer);
+        }
+
+        @Override
+        void onRead() {
+            isPongOwed = true;
+            silentTicks = 0;
+        }
+
+        @Override
+        void onWrite() {
+            isPongOwed = false;
+            owedTicks = 0;
+        }
+
+        @Override
+        void onTick(ChannelHandlerContext context) {
+            if (++silentTicks > SILENT_TICKS_MAX) {
+                timeOut(context, SILENT_TICKS_MAX);
+            } else if (isPongOwed && ++owedTicks >= PONG_TICKS) {
+                context.channel().writeAndFlush(new Frame.Pong());
+            }
+        }
     }
 }

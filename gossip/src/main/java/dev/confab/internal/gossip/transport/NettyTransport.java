@@ -69,7 +69,12 @@ public final class NettyTransport implements Transport {
                 options.supportedRules());
         SubjectHandlers subjectHandlers = new SubjectHandlers(options.node());
         this.connectionContext = new ConnectionContext(
-                self, options, subjectHandlers, new Rejections(options.node(), System::nanoTime), loop);
+                self,
+                options,
+                subjectHandlers,
+                new Rejections(options.node(), System::nanoTime),
+                loop,
+                new KeepAliveTimer(loop, options.silenceMax()));
         this.resolver = new HostResolver("confab-" + options.node() + "-dns");
         this.dialer = new Dialer(connectionContext, resolver);
         this.toSelf = new LocalDelivery(self, subjectHandlers, loop, loop, options.limits());

@@ -82,7 +82,6 @@ final class SendQueue {
         }
         if (hasWritten) {
             channel.flush();
-            KeepAlive.carries(channel);
         }
     }
 

@@ -73,7 +73,7 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Frame> {
         ChannelPipeline pipeline = context.pipeline();
         connectionContext.trust(pipeline, hello);
         context.writeAndFlush(HelloCodec.write(connectionContext.hello()));
-        pipeline.addFirst(KeepAlive.NAME, KeepAlive.ofListener(connectionContext.options()));
+        pipeline.addFirst(new KeepAlive.OfListener(connectionContext.keepAliveTimer()));
         pipeline.replace(this, "connection", new InboundConnection(connectionContext, hello));
         onHello.accept(hello);
     }

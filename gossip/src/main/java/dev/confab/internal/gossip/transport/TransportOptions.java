@@ -138,8 +138,8 @@ public final class TransportOptions {
     }
 
     /**
-     * How long a connected peer may be silent, though asked for a sign of life, before the connection counts as lost; four times as
-     * long where the connection carries nothing.
+     * How long a peer may be silent after something was sent to it before the connection counts as lost. An idle connection is pinged
+     * after twice this time.
      */
     public Duration silenceMax() {
         return silenceMax;

@@ -3,94 +3,189 @@ package dev.confab.internal.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.confab.gossip.wire.Address;
-import dev.confab.gossip.wire.PeerId;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Signs of life on one connection, in virtual time. */
+/** Both ends of one connection, in virtual time. A tick is a second. */
 final class KeepAliveTest {
 
+    private static final Frame MESSAGE = new Frame.Message("x", new byte[0]);
+    private static final Frame PING = new Frame.Ping();
+    private static final Frame PONG = new Frame.Pong();
     private static final Duration SILENCE_MAX = Duration.ofSeconds(4);
-    private static final int SECONDS_TO_IDLE = KeepAlive.IDLE_TICKS;
 
-    private static final TransportOptions OPTIONS = TransportOptions.builder("shop", PeerId.of("a"))
-            .listen(new Address("127.0.0.1", 0))
-            .silenceMax(SILENCE_MAX)
-            .build();
+    private final EmbeddedChannel dialer = end(KeepAlive.OfDialer::new);
+    private final EmbeddedChannel listener = end(KeepAlive.OfListener::new);
+    private final List<Frame> delivered = new ArrayList<>();
 
-    private final EmbeddedChannel channel = new EmbeddedChannel(KeepAlive.ofDialer(OPTIONS));
-
-    /** Proves that a fleet in which all are connected with all is not busy with asking. */
     @Test
-    void shouldAskMoreRarelyWhereNothingIsCarried() {
-        int busy = pingsOfAPeerThatAnswers(SECONDS_TO_IDLE);
-        int idle = pingsOfAPeerThatAnswers(10 * SECONDS_TO_IDLE);
+    void shouldAddNoFramesToRequestsAndReplies() {
+        Frame request = new Frame.Request(1, "x", new byte[0]);
+        Frame reply = new Frame.Reply(1, new byte[0]);
 
-        assertThat(busy).isEqualTo(SECONDS_TO_IDLE / 2);
-        assertThat(idle).isEqualTo(10 * busy / KeepAlive.IDLE_FACTOR);
+        for (int second = 0; second < 60; second++) {
+            dialer.writeOutbound(request);
+            deliver();
+            listener.writeOutbound(reply);
+            runConnected(1);
+        }
+
+        assertThat(delivered).containsOnly(request, reply);
     }
 
-    /** Proves that whoever sends to one who is gone finds out as soon as ever. */
     @Test
-    void shouldGiveUpSoonAConnectionThatCarriesAgain() {
-        pingsOfAPeerThatAnswers(5 * SECONDS_TO_IDLE);
+    void shouldConfirmSeveralMessagesWithOnePong() {
+        for (int second = 0; second < 4; second++) {
+            dialer.writeOutbound(MESSAGE);
+            runConnected(1);
+        }
 
-        KeepAlive.carries(channel);
-        live(SILENCE_MAX.plusSeconds(1));
+        assertThat(delivered).containsExactly(MESSAGE, MESSAGE, PONG, MESSAGE, MESSAGE, PONG);
+    }
 
-        assertThatThrownBy(channel::checkException)
+    /** A listener of 0.1.0 waits 12 s. */
+    @Test
+    void shouldPingAnIdleConnectionEveryEightSeconds() {
+        runConnected(24);
+
+        assertThat(delivered).containsExactly(PING, PONG, PING, PONG, PING, PONG);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5, 7, 9, 15})
+    void shouldKeepAConnectionHoweverLateAReplyComes(int seconds) {
+        dialer.writeOutbound(new Frame.Request(1, "x", new byte[0]));
+        runConnected(seconds);
+
+        listener.writeOutbound(new Frame.Reply(1, new byte[0]));
+        runConnected(32 - seconds);
+
+        assertThat(delivered).filteredOn(PING::equals).hasSize(4);
+    }
+
+    @Test
+    void shouldKeepAConnectionWhileALargeFrameTricklesIn() {
+        dialer.writeOutbound(MESSAGE);
+
+        for (int second = 0; second < 60; second++) {
+            listener.writeInbound("a part of it");
+            run(dialer, 1);
+            run(listener, 1);
+            deliverToDialer(); // its pings wait behind the frame
+        }
+
+        assertThat(delivered).hasSize(30).containsOnly(PONG);
+    }
+
+    @Test
+    void shouldKeepAConnectionToAPeerThatPausedForLessThanTheLimit() {
+        dialer.writeOutbound(MESSAGE);
+        run(dialer, 4);
+
+        runConnected(2);
+
+        assertThat(delivered).contains(PING).endsWith(PONG);
+    }
+
+    @Test
+    void shouldGiveUpIfMessagesAreUnansweredForMoreThanFourSeconds() {
+        for (int second = 0; second < 4; second++) {
+            dialer.writeOutbound(MESSAGE);
+            run(dialer, 1);
+        }
+
+        assertThatThrownBy(() -> run(dialer, 1))
                 .isInstanceOf(IOException.class)
                 .hasMessage("nothing was heard for 4000 ms");
     }
 
     @Test
-    void shouldGiveUpAnIdleConnectionToo() {
-        pingsOfAPeerThatAnswers(5 * SECONDS_TO_IDLE);
+    void shouldGiveUpAnIdleConnectionAtBothEnds() {
+        run(dialer, 12);
+        run(listener, 12);
 
-        live(SILENCE_MAX.multipliedBy(KeepAlive.IDLE_FACTOR).minusSeconds(1));
-        channel.checkException();
-        live(SILENCE_MAX.multipliedBy(2));
-
-        assertThatThrownBy(channel::checkException).hasMessage("nothing was heard for 16000 ms");
+        assertThatThrownBy(() -> run(dialer, 1)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> run(listener, 1)).hasMessage("nothing was heard for 12000 ms");
     }
 
-    /** Proves that a listener is patient enough for a dialer that asks at the slower pace. */
     @Test
-    void shouldNotGiveUpADialerThatIsIdle() {
-        EmbeddedChannel listener = new EmbeddedChannel(KeepAlive.ofListener(OPTIONS));
-        int pause =
-                2 * KeepAlive.IDLE_FACTOR; // a dialer asks after a silent tick, and hears the answer before the next
-        for (int second = 1; second <= 10 * SECONDS_TO_IDLE; second++) {
-            if (second % pause == 0) {
-                listener.writeInbound(new Frame.Ping());
-            }
-            listener.advanceTimeBy(1, TimeUnit.SECONDS);
-            listener.runScheduledPendingTasks();
-        }
-        listener.checkException();
+    void shouldNotBlameThePeerForItsOwnPause() {
+        dialer.writeOutbound(MESSAGE);
+        dialer.advanceTimeBy(1, TimeUnit.MINUTES);
+
+        run(dialer, 1);
+
+        assertThat(dialer.outboundMessages()).containsExactly(MESSAGE);
     }
 
-    private int pingsOfAPeerThatAnswers(int seconds) {
-        int pings = 0;
-        for (int i = 0; i < seconds; i++) {
-            live(Duration.ofSeconds(1));
-            for (Object said = channel.readOutbound(); said != null; said = channel.readOutbound()) {
-                assertThat(said).isInstanceOf(Frame.Ping.class);
-                pings++;
-                channel.writeInbound(new Frame.Pong());
-            }
-        }
-        return pings;
+    @Test
+    void shouldRunOneTimerWhileThereAreConnections() {
+        EmbeddedChannel loop = new EmbeddedChannel();
+        loop.freezeTime();
+        KeepAliveTimer timer = new KeepAliveTimer(loop.eventLoop(), SILENCE_MAX);
+        EmbeddedChannel first = new EmbeddedChannel(new KeepAlive.OfDialer(timer));
+        EmbeddedChannel second = new EmbeddedChannel(new KeepAlive.OfDialer(timer));
+
+        run(loop, 8);
+        assertThat(first.outboundMessages()).containsExactly(PING);
+        assertThat(second.outboundMessages()).containsExactly(PING);
+
+        first.close();
+        second.close();
+        run(loop, 1);
+        assertThat(loop.runScheduledPendingTasks()).as("no timer").isEqualTo(-1);
     }
 
-    private void live(Duration duration) {
-        for (long second = 0; second < duration.toSeconds(); second++) {
-            channel.advanceTimeBy(1, TimeUnit.SECONDS);
-            channel.runScheduledPendingTasks();
+    private static EmbeddedChannel end(Function<KeepAliveTimer, ChannelHandler> keepAlive) {
+        EmbeddedChannel channel = new EmbeddedChannel();
+        channel.freezeTime();
+        channel.pipeline().addLast(keepAlive.apply(new KeepAliveTimer(channel.eventLoop(), SILENCE_MAX)));
+        return channel;
+    }
+
+    private void runConnected(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            deliver();
+            run(dialer, 1);
+            run(listener, 1);
+            deliver();
+        }
+    }
+
+    /** Answers pings as {@link InboundConnection} does. */
+    private void deliver() {
+        for (Frame frame = dialer.readOutbound(); frame != null; frame = dialer.readOutbound()) {
+            delivered.add(frame);
+            listener.writeInbound(frame);
+            if (frame.equals(PING)) {
+                listener.writeOutbound(PONG);
+            }
+        }
+        deliverToDialer();
+    }
+
+    private void deliverToDialer() {
+        for (Frame frame = listener.readOutbound(); frame != null; frame = listener.readOutbound()) {
+            delivered.add(frame);
+            dialer.writeInbound(frame);
+        }
+    }
+
+    /** Throws if that end gives the connection up. */
+    private static void run(EmbeddedChannel end, int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            end.advanceTimeBy(1, TimeUnit.SECONDS);
+            end.runScheduledPendingTasks();
+            end.checkException();
         }
     }
 }

@@ -189,14 +189,14 @@ class NettyConnectionTest {
 
     @Test
     void shouldKeepAnIdleConnection() {
-        // given: pings are due every 25 ms
-        Transport a = start(options("a").silenceMax(Duration.ofMillis(100)));
-        Transport b = startEcho(options("b").silenceMax(Duration.ofMillis(100)));
+        // given: pings are due every 800 ms, and b waits 1,200 ms
+        Transport a = start(options("a").silenceMax(Duration.ofMillis(400)));
+        Transport b = startEcho(options("b").silenceMax(Duration.ofMillis(400)));
         List<OutboundConnectionEvent> events = new CopyOnWriteArrayList<>();
         ask(a, b.advertised(), "x");
         a.onStateChange(events::add);
         // then: for five silences
-        await().during(Duration.ofMillis(500)).until(events::isEmpty);
+        await().during(Duration.ofSeconds(2)).until(events::isEmpty);
     }
 
     @Test
