@@ -29,7 +29,7 @@ public final class MissingLeader {
         this.sinceNanos = nanoTime.getAsLong();
     }
 
-    /** Called once per heartbeat. */
+    /** Called about once per heartbeat. */
     public void onTick() {
         long now = nanoTime.getAsLong();
         RaftMember leader = context.getLeader();

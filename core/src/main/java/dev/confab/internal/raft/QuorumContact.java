@@ -105,7 +105,7 @@ public final class QuorumContact implements RaftGuard {
         }
     }
 
-    /** Called once per heartbeat. */
+    /** Called about once per heartbeat. */
     public void onTick() {
         if (!isLeaderOf(engine.term())) {
             last = null;

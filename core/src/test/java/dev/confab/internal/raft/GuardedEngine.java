@@ -63,8 +63,16 @@ public final class GuardedEngine implements AutoCloseable {
     }
 
     GuardedEngine(LedgerOptions options, AcknowledgedPositionStore positionStore, EngineDefect... leftOut) {
+        this(options, positionStore, silence(), leftOut);
+    }
+
+    GuardedEngine(
+            LedgerOptions options,
+            AcknowledgedPositionStore positionStore,
+            Transport transport,
+            EngineDefect... leftOut) {
         VoterId self = VoterId.of(SELF);
-        RaftMessages messages = new RaftMessages(self, silence(), peer -> Optional.of(NOWHERE), Set.of(leftOut));
+        RaftMessages messages = new RaftMessages(self, transport, peer -> Optional.of(NOWHERE), Set.of(leftOut));
         ReplicatedStateMachine.Host host = new ReplicatedStateMachine.Host() {
             @Override
             public void onApplied(Batch batch, List<Answer> answers) {
@@ -97,10 +105,15 @@ public final class GuardedEngine implements AutoCloseable {
 
     /** Takes every request and answers none, neither with a failure. */
     static Transport silence() {
+        return transport(CompletableFuture::new);
+    }
+
+    /** Answers requests with those replies, and does nothing else. */
+    static Transport transport(Supplier<CompletableFuture<byte[]>> replies) {
         return (Transport) Proxy.newProxyInstance(
                 Transport.class.getClassLoader(),
                 new Class<?>[] {Transport.class},
-                (proxy, method, arguments) -> method.getName().equals("request") ? new CompletableFuture<>() : null);
+                (proxy, method, arguments) -> method.getName().equals("request") ? replies.get() : null);
     }
 
     public RaftResponse hear(MemberId from, RaftRequest request) {

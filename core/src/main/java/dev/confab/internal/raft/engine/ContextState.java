@@ -1,7 +1,6 @@
 package dev.confab.internal.raft.engine;
 
 import dev.confab.internal.journal.Position;
-import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.raft.guard.EngineState;
 import io.atomix.cluster.MemberId;
@@ -60,9 +59,14 @@ public final class ContextState implements EngineState {
                 : Voters.of(Math.max(written.term(), lastEntry().term()), written.index(), written.members(), false);
     }
 
+    /** Asked for each heartbeat, so it does not build {@link #writtenVoters}. */
     @Override
     public boolean isSeated() {
-        return writtenVoters().isMember(VoterId.of(context.localMemberId()));
+        Configuration written = context.getMetaStore().loadConfiguration();
+        MemberId self = context.localMemberId();
+        return written != null
+                && written.members().stream()
+                        .anyMatch(member -> member.memberId().equals(self));
     }
 
     @Override

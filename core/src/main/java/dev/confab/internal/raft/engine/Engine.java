@@ -16,7 +16,6 @@ import dev.confab.internal.raft.Voters;
 import dev.confab.internal.raft.guard.EngineDefect;
 import dev.confab.internal.raft.guard.EngineState;
 import dev.confab.internal.raft.guard.GuardChain;
-import dev.confab.internal.raft.guard.NoHeartbeatTwice;
 import dev.confab.internal.raft.guard.RaftGuards;
 import dev.confab.internal.raft.storage.AcknowledgedPositionStore;
 import dev.confab.internal.raft.storage.DiskGuard;
@@ -28,7 +27,6 @@ import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.impl.DefaultRaftServer;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +66,7 @@ public final class Engine {
     /** The ledger that runs the engine. Called on the engine's thread. */
     public interface Host {
 
-        /** Called once per heartbeat. */
+        /** Called about once per heartbeat. */
         void onTick();
 
         void onRole(RaftServer.Role role);
@@ -123,12 +121,9 @@ public final class Engine {
         this.journal = files.log();
         this.raftGuards = new RaftGuards(context, positionStore, journal, System::nanoTime, leftOut);
         this.quorumContact = new QuorumContact(context, type::head, System::nanoTime);
-        NoHeartbeatTwice heartbeats =
-                new NoHeartbeatTwice(context.getThreadContext(), options.heartbeatInterval(), System::nanoTime);
-        messages.onAnswer(heartbeats::answered);
         messages.guard(new GuardChain(
                 context,
-                Stream.concat(Stream.of(heartbeats, quorumContact), raftGuards.inOrder().stream())
+                Stream.concat(Stream.of(quorumContact), raftGuards.inOrder().stream())
                         .toList()));
         this.positions =
                 new PositionExchange(transport, addresses, context, positionStore, raftGuards::last, System.nanoTime());
@@ -254,15 +249,18 @@ public final class Engine {
     }
 
     private void startTicking() {
-        Duration interval = context.getHeartbeatInterval();
-        context.getThreadContext().schedule(interval, interval, () -> {
-            raftGuards.onTick();
-            positions.onTick(System.nanoTime());
-            leaderDisconnectDetector.onTick();
-            missingLeader.onTick();
-            quorumContact.onTick();
-            host.onTick();
-        });
+        // as a task, so that afterRun forces what the checks append
+        context.executor()
+                .pace(new EngineTicker(() -> run(this::tick), context.getHeartbeatInterval(), System::nanoTime));
+    }
+
+    private void tick() {
+        raftGuards.onTick();
+        positions.onTick(System.nanoTime());
+        leaderDisconnectDetector.onTick();
+        missingLeader.onTick();
+        quorumContact.onTick();
+        host.onTick();
     }
 
     private void onConnection(OutboundConnectionEvent event) {

@@ -1,5 +1,6 @@
 package dev.confab.internal.raft.engine;
 
+import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.raft.guard.EngineDefect;
 import dev.confab.internal.raft.storage.RaftFiles;
@@ -11,6 +12,7 @@ import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.impl.RaftContext;
 import io.atomix.protocols.raft.protocol.RaftServerProtocol;
+import io.atomix.utils.concurrent.SingleThreadContext;
 import io.atomix.utils.concurrent.ThreadContextFactory;
 import java.util.EnumSet;
 import java.util.Set;
@@ -40,6 +42,11 @@ public final class GuardedRaftContext extends RaftContext {
         super(self.id(), self, membership, protocol, storage, types, threads, true);
         this.log = storage.log();
         this.leftOut = leftOut.isEmpty() ? EnumSet.noneOf(EngineDefect.class) : EnumSet.copyOf(leftOut);
+    }
+
+    /** The engine's thread. */
+    public SerialExecutor executor() {
+        return ((SingleThreadContext) getThreadContext()).executor();
     }
 
     /** Asked before each candidacy; where the answer is no, this node stays a follower and asks again later. */

@@ -74,13 +74,7 @@ public final class RaftMessages extends EngineProtocol {
     private final HeartbeatCache requests = new HeartbeatCache(RaftSerializers.PROTOCOL);
     private final HeartbeatCache answers = new HeartbeatCache(RaftSerializers.PROTOCOL);
     private volatile @Nullable GuardChain guardChain;
-    private volatile AnswerListener onAnswer = (member, request, answer, sentNanos) -> {};
     private volatile boolean isOpen;
-
-    /** Hears of each answer of another voter before the engine does. Called on any thread. */
-    interface AnswerListener {
-        void answered(MemberId member, RaftRequest request, RaftResponse answer, long sentNanos);
-    }
 
     /** What only this node's own ledger asks of the engine. */
     private enum Local {
@@ -108,10 +102,6 @@ public final class RaftMessages extends EngineProtocol {
     /** Puts the guards up, before the engine says its first word. */
     public void guard(GuardChain guarding) {
         guardChain = guarding;
-    }
-
-    void onAnswer(AnswerListener listener) {
-        onAnswer = listener;
     }
 
     /** Lets peers in. Before the engine has its configuration it fails on theirs ({@code InactiveRole:76}). */
@@ -152,14 +142,9 @@ public final class RaftMessages extends EngineProtocol {
                     TransportException.Kind.NOT_SENT, "the address of voter " + member.id() + " is not known yet"));
         }
         byte[] payload = TargetVoter.seal(target, requests.encode(request));
-        long sentNanos = System.nanoTime();
         return transport
                 .request(address.get(), RaftRequestType.of(request).subject(), payload, deadline)
-                .thenApply(bytes -> {
-                    RaftResponse answer = answers.decode(bytes);
-                    onAnswer.answered(member, request, answer, sentNanos);
-                    return answer;
-                });
+                .thenApply(answers::decode);
     }
 
     @SuppressWarnings("unchecked") // the engine registers one handler per kind of request

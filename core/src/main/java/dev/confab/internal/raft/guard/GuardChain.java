@@ -86,9 +86,6 @@ public final class GuardChain {
             if (verdict instanceof GuardDecision.Answer answered) {
                 return CompletableFuture.completedFuture(answered.response());
             }
-            if (verdict instanceof GuardDecision.AnswerLater awaited) {
-                return awaited.response();
-            }
             if (verdict instanceof GuardDecision.Refusal refused) {
                 return CompletableFuture.failedFuture(new IllegalStateException(refused.why()));
             }

@@ -2,7 +2,6 @@ package dev.confab.internal.raft.guard;
 
 import io.atomix.protocols.raft.protocol.RaftRequest;
 import io.atomix.protocols.raft.protocol.RaftResponse;
-import java.util.concurrent.CompletableFuture;
 
 /** What a guard says to a request. Immutable. */
 public sealed interface GuardDecision {
@@ -12,9 +11,6 @@ public sealed interface GuardDecision {
 
     /** It goes no further: this is the answer. */
     record Answer(RaftResponse response) implements GuardDecision {}
-
-    /** It goes no further, and this will be the answer. */
-    record AnswerLater(CompletableFuture<RaftResponse> response) implements GuardDecision {}
 
     /** It goes no further, and whoever asked hears of a failure. */
     record Refusal(String why) implements GuardDecision {}

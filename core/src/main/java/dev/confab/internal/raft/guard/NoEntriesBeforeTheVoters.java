@@ -21,7 +21,7 @@ final class NoEntriesBeforeTheVoters implements RaftGuard {
     @Override
     public GuardDecision hear(MemberId from, RaftRequest request) {
         boolean brings = request instanceof AppendRequest || request instanceof InstallRequest;
-        return brings && engine.writtenVoters().index() == 0 && !engine.isSeated()
+        return brings && !engine.isSeated() && engine.writtenVoters().index() == 0
                 ? new GuardDecision.Refusal("this member has not been told who votes")
                 : new GuardDecision.Pass(request);
     }

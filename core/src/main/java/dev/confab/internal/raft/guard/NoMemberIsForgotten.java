@@ -51,7 +51,7 @@ final class NoMemberIsForgotten implements RaftGuard {
         underWay.computeIfPresent(to, (id, count) -> count == 1 ? null : count - 1);
     }
 
-    /** Called once per heartbeat. */
+    /** Called about once per heartbeat. */
     void onTick() {
         if (context.getRole() == RaftServer.Role.LEADER) {
             context.getCluster().getRemoteMemberStates().forEach(this::look);

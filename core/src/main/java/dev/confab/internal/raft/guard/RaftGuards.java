@@ -7,7 +7,6 @@ import dev.confab.internal.raft.engine.GuardedRaftContext;
 import dev.confab.internal.raft.storage.AcknowledgedPositionStore;
 import dev.confab.internal.raft.storage.RaftJournal;
 import io.atomix.cluster.MemberId;
-import io.atomix.utils.concurrent.SingleThreadContext;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -59,6 +58,7 @@ public final class RaftGuards {
         List<Guard> guards = List.of(
                 new Guard(EngineDefect.POISONED_VOTER_REVIVED, new PoisonedStaysSilent(engine)),
                 new Guard(EngineDefect.LONG_BACK_OFF, backOff),
+                new Guard(EngineDefect.HEARTBEAT_REPEATED, new NoHeartbeatTwice(context)),
                 new Guard(EngineDefect.MEMBER_FORGOTTEN, forgotten),
                 new Guard(EngineDefect.VOTERS_CHANGE_UNASKED, new NoChangeUnasked(engine)),
                 new Guard(EngineDefect.LIVE_LEADER_DEPOSED, stickiness),
@@ -79,7 +79,7 @@ public final class RaftGuards {
                 .map(Guard::raftGuard)
                 .toList();
         if (!leftOut.contains(EngineDefect.ACKNOWLEDGED_BEFORE_DURABLE)) {
-            ((SingleThreadContext) context.getThreadContext()).executor().afterRun(durable::force);
+            context.executor().afterRun(durable::force);
         }
         if (!leftOut.contains(EngineDefect.VOTE_FOR_ONE_WHO_KNOWS_LESS)) {
             context.standOnlyIf(knowledge::prepareToStand);
@@ -114,7 +114,7 @@ public final class RaftGuards {
         }
     }
 
-    /** Called once per heartbeat; must not throw, or the engine's timer would end. */
+    /** Called about once per heartbeat; logs failures, so that the other checks still run. */
     public void onTick() {
         try {
             long now = nanoTime.getAsLong();
