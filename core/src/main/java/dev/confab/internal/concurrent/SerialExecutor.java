@@ -39,7 +39,7 @@ public final class SerialExecutor implements Executor {
         /**
          * Called on the executor after each turn.
          *
-         * @param hasRun whether there was something to do in this turn; then another follows at once
+         * @param hasRun whether a timer or a task that is not quiet ran in this turn; then another follows at once
          * @return how long to sleep at most, in nanoseconds, if nothing comes
          */
         long afterTurn(boolean hasRun);
@@ -65,6 +65,11 @@ public final class SerialExecutor implements Executor {
     @Override
     public void execute(Runnable task) {
         offer(task);
+    }
+
+    /** Like {@link #execute}, but neither {@link Pace} nor {@link #afterRun} hears of the task. */
+    public void executeQuietly(Runnable task) {
+        offer(new QuietTask(task));
     }
 
     /** Like {@link #execute}, and says whether the executor took the task; one that it took will run. */
@@ -164,15 +169,18 @@ public final class SerialExecutor implements Executor {
         runTasks(Integer.MAX_VALUE);
     }
 
+    /** Returns whether a task ran that is not quiet. */
     private boolean runTasks(int most) {
+        boolean hasRun = false;
         int count = 0;
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             run(task);
+            hasRun |= !(task instanceof QuietTask);
             if (++count == most) {
-                return true;
+                break;
             }
         }
-        return count > 0;
+        return hasRun;
     }
 
     private boolean fireTimers() {
@@ -224,6 +232,13 @@ public final class SerialExecutor implements Executor {
             task.run();
         } catch (RuntimeException | Error e) {
             onError.accept(e);
+        }
+    }
+
+    private record QuietTask(Runnable task) implements Runnable {
+        @Override
+        public void run() {
+            task.run();
         }
     }
 

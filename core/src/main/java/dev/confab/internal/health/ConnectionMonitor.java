@@ -32,9 +32,10 @@ public final class ConnectionMonitor {
         return states.now();
     }
 
-    /** Another node was heard. */
-    public synchronized void heard() {
+    /** Another node was heard. Returns whether that, or the age of its view, may change the state. */
+    public synchronized boolean heard() {
         heardNanos = nanoTime.getAsLong();
+        return !states.isSteadilyReady();
     }
 
     /** @param facts made from whether another node was heard lately */

@@ -59,6 +59,11 @@ final class ConnectionStates {
         return now;
     }
 
+    /** Whether it is ready, and no other state is due. */
+    boolean isSteadilyReady() {
+        return now == Connection.READY && due == now;
+    }
+
     /** Takes in what is so now; returns what has changed by it. */
     Optional<ConnectionEvent> step(Facts facts, long nowNanos) {
         Connection meant = facts.meaning();

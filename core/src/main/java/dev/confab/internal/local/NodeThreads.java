@@ -4,6 +4,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.CallbackQueue;
 import dev.confab.internal.concurrent.CallbackThreads;
 import dev.confab.internal.concurrent.SerialExecutor;
+import dev.confab.internal.gossip.NodeLoop;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.Stepper;
 import dev.confab.internal.replica.DelayedExecutor;
@@ -16,7 +17,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +38,7 @@ public final class NodeThreads {
 
     private final PeerId node;
     private final SerialExecutor loop;
+    private final SteppedLoop steppedLoop;
     private final ScheduledThreadPoolExecutor disk;
     private final ScheduledThreadPoolExecutor checks;
     private final CallbackThreads callbacks;
@@ -45,11 +46,11 @@ public final class NodeThreads {
     private final CallbackQueue nestedFutures;
     private final CallbackQueue listeners;
     private final CallbackQueue settings;
-    private volatile @Nullable Stepper stepper;
 
     public NodeThreads(PeerId node) {
         this.node = node;
         this.loop = serialExecutor("loop");
+        this.steppedLoop = new SteppedLoop(loop);
         this.disk = thread("disk");
         this.checks = thread("checks");
         checks.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
@@ -62,8 +63,8 @@ public final class NodeThreads {
     }
 
     /** One task at a time, in order. What is given after the end is dropped. */
-    public Executor loop() {
-        return loop;
+    public NodeLoop loop() {
+        return steppedLoop;
     }
 
     /**
@@ -131,17 +132,12 @@ public final class NodeThreads {
 
     /** Has the loop step those parts from now on, see {@link Stepper}. */
     public void step(List<? extends Steppable> parts) {
-        Stepper started = new Stepper(parts, System::nanoTime);
-        stepper = started;
-        loop.pace(started::turn);
+        steppedLoop.start(parts);
     }
 
-    /** Says that something was given to a part, from another thread than the loop, which sees to it within a tick. Thread-safe. */
+    /** Says that something was given to a part without {@link NodeLoop#execute}; the loop sees to it within a tick. Thread-safe. */
     public void wakeLoop() {
-        Stepper started = stepper;
-        if (started != null && !started.isAwake()) {
-            loop.execute(() -> {});
-        }
+        steppedLoop.wake();
     }
 
     /** Runs a task on the loop after a delay; dropped after the end. Cancel what is no longer needed. */

@@ -31,6 +31,7 @@ final class GossipEvents implements GossipListener {
     private final PeerRejections peerRejections;
     private final Readiness readiness;
     private final Supplier<VoterLifecycle> voterLifecycle;
+    private final Runnable wakeLoop;
 
     /** @param voterLifecycle is there when the gossip is opened, and not before */
     GossipEvents(
@@ -40,7 +41,8 @@ final class GossipEvents implements GossipListener {
             ConnectionMonitor connection,
             PeerRejections peerRejections,
             Readiness readiness,
-            Supplier<VoterLifecycle> voterLifecycle) {
+            Supplier<VoterLifecycle> voterLifecycle,
+            Runnable wakeLoop) {
         this.self = self;
         this.watches = watches;
         this.peerProgress = peerProgress;
@@ -48,6 +50,7 @@ final class GossipEvents implements GossipListener {
         this.peerRejections = peerRejections;
         this.readiness = readiness;
         this.voterLifecycle = voterLifecycle;
+        this.wakeLoop = wakeLoop;
     }
 
     @Override
@@ -67,8 +70,11 @@ final class GossipEvents implements GossipListener {
 
     @Override
     public void onHeard(Hello from, Head head) {
-        peerProgress.heard(from, head);
-        connection.heard();
+        boolean isNews = peerProgress.heard(from, head);
+        boolean mayChangeConnection = connection.heard();
+        if (isNews || mayChangeConnection) {
+            wakeLoop.run(); // no step follows a routine probe by itself
+        }
     }
 
     @Override

@@ -129,7 +129,14 @@ public final class Node implements AutoCloseable {
         PeerProgress peerProgress = new PeerProgress();
         ConnectionMonitor connection = new ConnectionMonitor(name.name(), threads.listeners(), System::nanoTime);
         GossipEvents events = new GossipEvents(
-                name, peerWatches, peerProgress, connection, peerRejections, readiness, this::voterLifecycle);
+                name,
+                peerWatches,
+                peerProgress,
+                connection,
+                peerRejections,
+                readiness,
+                this::voterLifecycle,
+                threads::wakeLoop);
         SeedContacts contacts = new SeedContacts(
                 SeedContacts.others(options, transport.advertised()), local.voterAddresses(), System::nanoTime);
         transport.onStateChange(contacts::onConnection);

@@ -3,6 +3,7 @@ package dev.confab.internal.node;
 import dev.confab.gossip.membership.MemberState;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.GossipListener;
+import dev.confab.internal.gossip.NodeLoop;
 import dev.confab.internal.gossip.membership.Formation;
 import dev.confab.internal.gossip.membership.Founder;
 import dev.confab.internal.gossip.membership.Member;
@@ -26,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,7 @@ final class NodeNetwork {
             NodeOptions options,
             LocalState local,
             Transport transport,
-            Executor loop,
+            NodeLoop loop,
             Random random,
             GossipListener listener) {
         Identity identity = local.identity();
@@ -95,7 +95,7 @@ final class NodeNetwork {
                 transport,
                 loop,
                 System::nanoTime,
-                random,
+                new Random(random.nextLong()), // a secure one would read from the kernel for each probe
                 listener);
     }
 

@@ -31,14 +31,23 @@ public final class PeerProgress {
         }
     }
 
-    /** What comes late, as a datagram may, does not count: the node may have another release and another disk by now. */
-    public void heard(Hello from, Head head) {
+    /**
+     * What comes late, as a datagram may, does not count: the node may have another release and another disk by now.
+     *
+     * @return whether it differs from what that node said before
+     */
+    public boolean heard(Hello from, Head head) {
         Hello last = greetings.get(from.node());
         if (last != null && from.incarnation() < last.incarnation()) {
-            return;
+            return false;
         }
-        heard.merge(from.node(), new Heard(from, head), (known, now) -> now.isOlderThan(known) ? known : now);
+        Heard said = new Heard(from, head);
+        if (from.equals(last) && said.equals(heard.get(from.node()))) {
+            return false;
+        }
+        heard.merge(from.node(), said, (known, now) -> now.isOlderThan(known) ? known : now);
         met(from);
+        return true;
     }
 
     /** A connection to that node opened; how far it has come is not known by that. */

@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -98,6 +99,19 @@ class SerialExecutorTest {
         // then
         await().untilAsserted(() -> assertThat(fired).hasValueGreaterThan(5));
         timer.cancel();
+    }
+
+    @Test
+    void shouldRunAnyNumberOfQuietTasksWithoutReportingThem() {
+        AtomicInteger reports = new AtomicInteger();
+        AtomicInteger runs = new AtomicInteger();
+        serialExecutor.afterRun(reports::incrementAndGet);
+
+        serialExecutor.executeQuietly(
+                () -> IntStream.range(0, 1_000).forEach(i -> serialExecutor.executeQuietly(runs::incrementAndGet)));
+
+        await().untilAsserted(() -> assertThat(runs).hasValue(1_000));
+        assertThat(reports).hasValue(0);
     }
 
     @Test

@@ -16,6 +16,18 @@ final class ConnectionMonitorTest {
     private final Function<Boolean, ConnectionStates.Facts> facts =
             hearsOthers -> new ConnectionStates.Facts(true, true, true, true, hearsOthers);
 
+    @Test
+    void shouldWantAStepForAProbeUnlessItIsSteadilyReady() {
+        assertThat(watch.heard()).as("joining").isTrue();
+
+        watch.onTick(facts);
+        assertThat(watch.heard()).as("ready").isFalse();
+
+        now += watch.nanosUntilDue();
+        watch.onTick(facts);
+        assertThat(watch.heard()).as("about to be isolated").isTrue();
+    }
+
     /** Proves that a node which is looked at only when that is due becomes isolated in time. */
     @Test
     void shouldBeDueWhenTheSilenceIsTooLongAndWhenThatIsSettled() {

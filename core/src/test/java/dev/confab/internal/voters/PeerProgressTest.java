@@ -49,6 +49,14 @@ final class PeerProgressTest {
         assertThat(peerProgress.heads()).isEqualTo(Map.of(PEER, head(30)));
     }
 
+    @Test
+    void shouldSayWhetherAPeerTellsSomethingNew() {
+        assertThat(peerProgress.heard(hello(1), head(5))).isTrue();
+        assertThat(peerProgress.heard(hello(1), head(5))).isFalse();
+        assertThat(peerProgress.heard(hello(1), head(6))).isTrue();
+        assertThat(peerProgress.heard(hello(2), head(6))).isTrue();
+    }
+
     private static Hello hello(long incarnation) {
         return hello(incarnation, 0, SupportedRules.FIRST);
     }

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /**
@@ -50,7 +49,7 @@ public final class Gossip implements Steppable {
             Formation formation,
             EntryLog entries,
             Transport transport,
-            Executor loop,
+            NodeLoop loop,
             LongSupplier nanoTime,
             Random random,
             GossipListener listener) {
@@ -58,7 +57,7 @@ public final class Gossip implements Steppable {
         this.listener = listener;
         this.startIncarnation = self.incarnation();
         this.entries = entries;
-        this.gossipMessenger = new GossipMessenger(transport, loop, nanoTime, listener);
+        this.gossipMessenger = new GossipMessenger(transport, loop, this, nanoTime, listener);
         this.formation = new FormationEndpoint(formation, gossipMessenger, listener::onFormation);
         this.membership = new MembershipEndpoint(self, options, entries, viewAge, gossipMessenger, random, listener);
         this.broadcast = new BroadcastEndpoint(entries, membership, gossipMessenger, random, listener);

@@ -23,7 +23,7 @@ public interface GossipListener {
      */
     void onPeer(PeerChange change, Member peer);
 
-    /** A peer told how far it has come; comes with every probe and every answer. */
+    /** A peer told how far it has come; comes with every probe and every answer. No step need follow: wake the loop if one is wanted. */
     void onHeard(Hello from, Head head);
 
     /** A peer's history contradicts this node's. Nothing was merged; this is an alarm. */

@@ -5,10 +5,10 @@ import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.TransportException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,14 +18,17 @@ import org.jspecify.annotations.Nullable;
 final class GossipMessenger {
 
     private final Transport transport;
-    private final Executor loop;
+    private final NodeLoop loop;
+    private final Steppable gossip;
     private final LongSupplier nanoTime;
     private final GossipListener listener;
     private boolean isSilent;
 
-    GossipMessenger(Transport transport, Executor loop, LongSupplier nanoTime, GossipListener listener) {
+    GossipMessenger(
+            Transport transport, NodeLoop loop, Steppable gossip, LongSupplier nanoTime, GossipListener listener) {
         this.transport = transport;
         this.loop = loop;
+        this.gossip = gossip;
         this.nanoTime = nanoTime;
         this.listener = listener;
     }
@@ -41,9 +44,19 @@ final class GossipMessenger {
 
     /** Hears messages of that subject. What cannot be decoded is dropped, and the transport says so in the log. */
     <M> void hear(String subject, Function<byte[], M> decoder, BiConsumer<Hello, M> handler) {
+        hear(subject, decoder, message -> false, handler);
+    }
+
+    /** Hears messages of that subject; a routine one only reschedules gossip. */
+    <M> void hear(String subject, Function<byte[], M> decoder, Predicate<M> isRoutine, BiConsumer<Hello, M> handler) {
         transport.onMessage(subject, (from, payload) -> {
             M message = decoder.apply(payload);
-            run(() -> handler.accept(from, message));
+            Runnable task = () -> handler.accept(from, message);
+            if (isRoutine.test(message)) {
+                loop.executeFor(gossip, task);
+            } else {
+                loop.execute(task);
+            }
         });
     }
 

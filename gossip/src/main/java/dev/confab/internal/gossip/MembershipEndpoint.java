@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -59,9 +60,12 @@ final class MembershipEndpoint {
     }
 
     void open(HeadListener heads) {
-        gossipMessenger.hear(
-                MESSAGES, MembershipCodec::decode, (from, message) -> onMessage(from, message, false, heads));
-        gossipMessenger.hear(PROBES, MembershipCodec::decode, (from, message) -> onMessage(from, message, true, heads));
+        hear(MESSAGES, (from, message) -> onMessage(from, message, false, heads));
+        hear(PROBES, (from, message) -> onMessage(from, message, true, heads));
+    }
+
+    private void hear(String subject, BiConsumer<Hello, MembershipMessage> handler) {
+        gossipMessenger.hear(subject, MembershipCodec::decode, MembershipMessage::isRoutine, handler);
     }
 
     void onTick() {

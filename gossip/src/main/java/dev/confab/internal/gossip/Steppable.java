@@ -1,8 +1,8 @@
 package dev.confab.internal.gossip;
 
 /**
- * A part of a node that is stepped from outside, and says when. Its owner steps it soon after anything has happened to the node, and
- * when it is due; so it need not count on anything else than the passing of time.
+ * A part of a node that is stepped from outside, and says when. Its owner steps it when it is due and soon after each {@link
+ * NodeLoop#execute}, but not after a routine probe.
  */
 public interface Steppable {
 

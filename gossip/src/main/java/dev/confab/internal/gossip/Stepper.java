@@ -13,15 +13,20 @@ public final class Stepper {
     /** The time between two steps of a busy node, and how late a part may be stepped. */
     public static final long TICK_NANOS = 20_000_000L;
 
+    /** Stands for "never" in sums of times, which must not overflow. */
+    private static final long REST_NANOS_MAX = Long.MAX_VALUE / 2;
+
     private final List<? extends Steppable> parts;
     private final LongSupplier nanoTime;
+    private final long[] partDueNanos;
     private long lastNanos;
     private long dueNanos;
-    private volatile boolean isAwake;
+    private volatile boolean isAwake = true;
 
     /** The first step is due at once. */
     public Stepper(List<? extends Steppable> parts, LongSupplier nanoTime) {
         this.parts = parts;
+        this.partDueNanos = new long[parts.size()];
         this.nanoTime = nanoTime;
         this.dueNanos = nanoTime.getAsLong();
         this.lastNanos = dueNanos - TICK_NANOS;
@@ -55,17 +60,38 @@ public final class Stepper {
         return isAwake;
     }
 
+    /** Updates the due time of one of the parts without a step, after something has happened that concerns no other. */
+    public void reschedule(Steppable part) {
+        if (!isAwake) {
+            updateDue(parts.indexOf(part));
+            scheduleFirstDue();
+        }
+    }
+
     private void step(long now) {
         lastNanos = now;
         dueNanos = now + TICK_NANOS; // also if a part fails
+        isAwake = true;
         parts.forEach(Steppable::onTick);
         isAwake = false; // before the parts are asked: what comes after that they may not know of
-        long rest = parts.stream().mapToLong(Steppable::nanosUntilDue).min().orElse(Steppable.NEVER);
-        if (rest > TICK_NANOS) {
-            dueNanos = nanoTime.getAsLong() + Math.min(rest, Long.MAX_VALUE / 2);
-        } else {
-            isAwake = true;
+        for (int part = 0; part < parts.size(); part++) {
+            updateDue(part);
         }
+        scheduleFirstDue();
+    }
+
+    private void updateDue(int part) {
+        long rest = Math.max(0, Math.min(parts.get(part).nanosUntilDue(), REST_NANOS_MAX));
+        partDueNanos[part] = nanoTime.getAsLong() + rest;
+    }
+
+    private void scheduleFirstDue() {
+        long rest = REST_NANOS_MAX;
+        for (long due : partDueNanos) {
+            rest = Math.min(rest, due - lastNanos);
+        }
+        dueNanos = lastNanos + Math.max(rest, TICK_NANOS);
+        isAwake = rest <= TICK_NANOS;
     }
 
     private static long earlier(long one, long other) {

@@ -100,6 +100,33 @@ final class StepperTest {
         assertThat(one.steps).isBetween(25, 50);
     }
 
+    @Test
+    void shouldRescheduleOnePartWithoutSteppingAny() {
+        one.dueNanos = now + 100 * MILLI;
+        other.dueNanos = now + 700 * MILLI;
+        stepper.turn(false);
+
+        one.dueNanos = now + 1_000 * MILLI;
+        stepper.reschedule(one);
+        assertThat(sleep()).isEqualTo(700 * MILLI);
+
+        one.dueNanos = now;
+        stepper.reschedule(one);
+        assertThat(sleep()).isEqualTo(Stepper.TICK_NANOS);
+        assertThat(other.steps).isOne();
+    }
+
+    /** Other threads rely on it, and do not wake the loop. */
+    @Test
+    void shouldNotPostponeAStepThatItHasAnnounced() {
+        stepper.turn(false);
+        stepper.turn(true);
+
+        stepper.reschedule(one);
+
+        assertThat(sleep()).isEqualTo(Stepper.TICK_NANOS);
+    }
+
     /** How long the node may sleep now. */
     private long sleep() {
         return stepper.turn(false);

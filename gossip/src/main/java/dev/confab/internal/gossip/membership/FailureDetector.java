@@ -36,9 +36,9 @@ final class FailureDetector {
         return current != null && !current.isAnswered;
     }
 
-    /** When it probes the next peer, in lived time. */
+    /** When it asks for help or probes the next peer, in lived time. */
     long dueNanos() {
-        return nextRoundNanos;
+        return current != null && current.mayNeedHelp() ? current.helpAtNanos : nextRoundNanos;
     }
 
     void onTick(ClockReading at) {
@@ -143,8 +143,12 @@ final class FailureDetector {
             this.helpAtNanos = helpAtNanos;
         }
 
+        private boolean mayNeedHelp() {
+            return !isAnswered && !hasAskedForHelp;
+        }
+
         private boolean isDueForHelp(ClockReading at) {
-            return !isAnswered && !hasAskedForHelp && at.livedNanos() >= helpAtNanos;
+            return mayNeedHelp() && at.livedNanos() >= helpAtNanos;
         }
 
         private boolean isAbout(PeerId peer, long probe) {

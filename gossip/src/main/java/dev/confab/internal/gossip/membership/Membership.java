@@ -60,6 +60,7 @@ public final class Membership {
     private final PartitionHealer partitionHealer;
     private long nextNewsNanos;
     private long nextForgetNanos;
+    private long lastTickNanos;
 
     /**
      * @param self this node; its incarnation must be higher than in its earlier lives
@@ -91,6 +92,7 @@ public final class Membership {
     /** Call it when it is due, see {@link #nanosUntilDue}. A delay of more than 250 ms counts as no more than that. */
     public List<OutgoingMessage<MembershipMessage>> onTick(long nowNanos) {
         ClockReading at = moment(nowNanos);
+        lastTickNanos = at.livedNanos();
         if (!hasLeft()) {
             memberStates.expireSuspicions(at);
             partitionHealer.onTick(at);
@@ -108,20 +110,21 @@ public final class Membership {
     }
 
     /**
-     * How long from now it has nothing to do, if no message comes: zero, for every few tens of milliseconds, while a peer has to
-     * answer.
+     * How long from now it has nothing to do, if no message comes: zero, for every few tens of milliseconds, while a peer is suspected
+     * or probed for another node. A second after the last tick at most. A sleep of that length is not taken for a pause.
      */
     public long nanosUntilDue(long nowNanos) {
         if (hasLeft()) {
             return Long.MAX_VALUE;
         }
-        if (!isResting()) {
+        if (isAnyPeerInDoubt()) {
             return 0;
         }
         long news = memberStates.news().isEmpty() ? Long.MAX_VALUE : nextNewsNanos;
         long due = Math.min(
                 Math.min(news, pauseRecovery.dueNanos()), Math.min(detector.dueNanos(), partitionHealer.dueNanos()));
-        return time.until(Math.min(due, nextForgetNanos), nowNanos);
+        long latest = Math.min(nextForgetNanos, lastTickNanos + PauseTolerantClock.REST_MAX_NANOS);
+        return time.planSleep(Math.min(due, latest), nowNanos, isResting());
     }
 
     /**
@@ -183,7 +186,11 @@ public final class Membership {
 
     /** No timeout runs, so nobody is wronged if this node is stepped late. */
     private boolean isResting() {
-        return !detector.isWaiting() && !indirectProbes.areWaiting() && !memberStates.hasSuspects();
+        return !detector.isWaiting() && !isAnyPeerInDoubt();
+    }
+
+    private boolean isAnyPeerInDoubt() {
+        return indirectProbes.areWaiting() || memberStates.hasSuspects();
     }
 
     private ClockReading moment(long nowNanos) {

@@ -22,6 +22,12 @@ public sealed interface MembershipMessage {
         return true;
     }
 
+    /** Whether it is a probe or its answer without updates, which changes no member's state. */
+    default boolean isRoutine() {
+        return this instanceof Probe probe && probe.updates().isEmpty()
+                || this instanceof Ack ack && ack.updates().isEmpty();
+    }
+
     /**
      * "Do you live?"
      *

@@ -12,15 +12,22 @@ final class PauseTolerantClock {
     static final long STEP_MAX_NANOS = 250_000_000L;
 
     /** How long a node with nothing to wait for goes without a step. A longer rest would hide that it was stopped. */
-    static final long REST_MAX_NANOS = 500_000_000L;
+    static final long REST_MAX_NANOS = 1_000_000_000L;
 
-    /** A step that long is a pause: others may hold this node for suspect or dead by now. */
+    /** The longest sleep while a probe is unanswered; a slightly late step still counts in full. */
+    private static final long WAIT_MAX_NANOS = STEP_MAX_NANOS / 2;
+
+    /** A step that long is a pause, unless it was planned: others may hold this node for suspect or dead by now. */
     static final long PAUSE_NANOS = 1_000_000_000L;
+
+    /** A planned sleep that ends this late counts as unplanned. */
+    private static final long LATE_MAX_NANOS = 500_000_000L;
 
     private boolean isStarted;
     private boolean hasPaused;
     private long lastNanos;
     private long livedNanos;
+    private long plannedSleepNanos;
 
     /**
      * Returns the time lived until now; begins at 0 with the first call.
@@ -31,15 +38,17 @@ final class PauseTolerantClock {
         long step = isStarted ? nowNanos - lastNanos : 0;
         isStarted = true;
         lastNanos = nowNanos;
-        hasPaused |= step >= PAUSE_NANOS;
+        hasPaused |= step >= PAUSE_NANOS && step - plannedSleepNanos >= LATE_MAX_NANOS;
+        plannedSleepNanos = 0;
         livedNanos += Math.min(Math.max(0, step), isRested ? REST_MAX_NANOS + STEP_MAX_NANOS : STEP_MAX_NANOS);
         return livedNanos;
     }
 
-    /** How long a node may rest from now until that lived time comes. */
-    long until(long dueNanos, long nowNanos) {
+    /** Plans a sleep until that lived time at most, and returns how long it is from now; none before a pause is taken. */
+    long planSleep(long dueNanos, long nowNanos, boolean isResting) {
         long since = isStarted ? nowNanos - lastNanos : 0;
-        return Math.min(dueNanos - livedNanos, REST_MAX_NANOS) - since;
+        plannedSleepNanos = Math.min(dueNanos - livedNanos, isResting ? REST_MAX_NANOS : WAIT_MAX_NANOS);
+        return hasPaused ? 0 : plannedSleepNanos - since;
     }
 
     /** Whether this node has stood still since the last call. */

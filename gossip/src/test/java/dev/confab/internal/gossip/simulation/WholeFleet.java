@@ -136,7 +136,7 @@ public final class WholeFleet implements Population {
                 Formation.settled(founder(node.number), record),
                 node.log,
                 node.transport,
-                Runnable::run,
+                node,
                 () -> node.clock(network.now()),
                 new Random(random.nextLong()),
                 node);
@@ -278,7 +278,6 @@ public final class WholeFleet implements Population {
         WholeNode node = nodes.get(delivery.to());
         if (!node.isDown) {
             node.transport.arrive((Message) delivery.message());
-            node.stepper.turn(true);
             look(node);
         }
     }

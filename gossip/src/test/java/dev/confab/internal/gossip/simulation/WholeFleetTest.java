@@ -40,9 +40,9 @@ final class WholeFleetTest {
         assertThat(fleet.wrongVerdicts()).isZero();
     }
 
-    /** Proves that nodes to which nothing happens sleep: each is woken by its own probe and by that of another, as a rule. */
+    /** Proves that nodes to which nothing happens sleep: each is stepped for its own probe alone, as a rule. */
     @Test
-    void shouldStepASilentNodeAFewTimesASecond() {
+    void shouldStepASilentNodeAboutOnceASecond() {
         WholeFleet fleet = new WholeFleet(4, Conditions.latency(Duration.ofMillis(1), Duration.ofMillis(2)), 1);
         fleet.runUntil(fleet::isAgreed, 30);
         fleet.commit(ENTRY_BYTES);
@@ -51,7 +51,7 @@ final class WholeFleetTest {
 
         fleet.run(60 * Network.SECOND);
 
-        assertThat((fleet.steps() - before) / fleet.size()).isLessThan(300);
+        assertThat((fleet.steps() - before) / fleet.size()).isBetween(55L, 75L);
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.GossipListener;
+import dev.confab.internal.gossip.NodeLoop;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.Stepper;
 import dev.confab.internal.gossip.membership.FormationOutcome;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** One node of a {@link WholeFleet}: all of gossip as it runs in production, over a log that is simulated. */
-final class WholeNode implements GossipListener {
+final class WholeNode implements GossipListener, NodeLoop {
 
     final int number;
     final SimulatedLog log = new SimulatedLog();
@@ -46,6 +47,18 @@ final class WholeNode implements GossipListener {
         stepper = new Stepper(
                 List.of(gossip, new Count()), () -> clock(fleet.network().now()));
         gossip.open();
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        task.run();
+        stepper.turn(true);
+    }
+
+    @Override
+    public void executeFor(Steppable part, Runnable task) {
+        task.run();
+        stepper.reschedule(part);
     }
 
     /** How often the node is stepped. */
