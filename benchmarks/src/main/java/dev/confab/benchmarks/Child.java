@@ -7,6 +7,7 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +82,11 @@ final class Child implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         return line();
+    }
+
+    /** The processor time that it has used, as the operating system counts it. Costs it nothing. */
+    Duration cpuTime() {
+        return process.info().totalCpuDuration().orElseThrow();
     }
 
     /** Sends a signal, for instance {@code STOP}. Wants a POSIX system. */

@@ -52,7 +52,7 @@ record CpuTime(long atNanos, long totalNanos, Map<String, Long> threadNanos) {
         return new CpuTime(Long.parseLong(words[0]), Long.parseLong(words[1]), threads);
     }
 
-    double percentOfACoreSince(CpuTime before) {
+    private double percentOfACoreSince(CpuTime before) {
         return percent(totalNanos - before.totalNanos, before);
     }
 

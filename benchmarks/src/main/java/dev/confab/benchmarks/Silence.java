@@ -16,7 +16,8 @@ import java.util.stream.IntStream;
 
 /**
  * The processor time of nodes that nobody writes to: three voters in one JVM; then each of three voters and a follower in a JVM
- * of its own, beside one that does nothing. Measured from half a minute after the last write, and by thread.
+ * of its own, beside one that does nothing. Measured from half a minute after the last write, while the JVM still compiles
+ * what a silent node runs, and again from five minutes after it.
  */
 final class Silence implements Harness {
 
@@ -29,8 +30,8 @@ final class Silence implements Harness {
     /** The name of a process without nodes: what a JVM costs that does nothing. */
     private static final String NOBODY = "nobody";
 
-    /** The silence before the measurement, in those of the scale. */
-    private static final int SILENCES = 6;
+    /** The silence before each measurement, in multiples of {@link Scale#silence}. */
+    private static final List<Integer> SILENCES = List.of(6, 60);
 
     /** How long one run measures, in spans of the scale. */
     private static final int SPANS = 2;
@@ -53,18 +54,15 @@ final class Silence implements Harness {
             }
             children.forEach(Child::line);
             children.get(0).ask("put");
-            TimeUnit.NANOSECONDS.sleep(SILENCES * scale.silence().toNanos());
-            List<List<CpuTime>> times = new ArrayList<>();
-            times.add(read(children));
-            for (int run = 0; run < scale.runs(); run++) {
-                TimeUnit.NANOSECONDS.sleep(SPANS * scale.span().toNanos());
-                times.add(read(children));
+            long writtenNanos = System.nanoTime();
+            read(children); // the first answer loads classes
+            List<Row> rows = new ArrayList<>();
+            for (int silences : SILENCES) {
+                Duration silence = scale.silence().multipliedBy(silences);
+                TimeUnit.NANOSECONDS.sleep(writtenNanos + silence.toNanos() - System.nanoTime());
+                rows.addAll(measure(children, silence, scale));
             }
-            return IntStream.range(0, children.size())
-                    .mapToObj(i -> row(
-                            children.get(i).ask("role"),
-                            times.stream().map(all -> all.get(i)).toList()))
-                    .toList();
+            return rows;
         } finally {
             children.forEach(Child::close);
             Directories.delete(home);
@@ -75,13 +73,31 @@ final class Silence implements Harness {
         return children.stream().map(child -> CpuTime.parse(child.ask("time"))).toList();
     }
 
-    private static Row row(String role, List<CpuTime> times) {
-        Spread percent = Spread.of(
-                IntStream.range(1, times.size()).mapToDouble(i -> times.get(i).percentOfACoreSince(times.get(i - 1))));
-        return new Row(
-                "processor time of a silent JVM with " + role + ", of one core",
-                percent.text("%.2f") + " %: " + times.get(times.size() - 1).threadsSince(times.get(0)),
-                "-");
+    private static List<Row> measure(List<Child> children, Duration silence, Scale scale) throws InterruptedException {
+        List<CpuTime> before = read(children);
+        List<double[]> runs = new ArrayList<>();
+        for (int run = 0; run < scale.runs(); run++) {
+            runs.add(percentsOfACore(children, scale.span().multipliedBy(SPANS)));
+        }
+        List<CpuTime> after = read(children);
+        return IntStream.range(0, children.size())
+                .mapToObj(i -> new Row(
+                        "processor time of a JVM with " + children.get(i).ask("role") + " after " + silence.toSeconds()
+                                + " s of silence, of one core",
+                        Spread.of(runs.stream().mapToDouble(run -> run[i])).text("%.2f") + " %; means: "
+                                + after.get(i).threadsSince(before.get(i)),
+                        "-"))
+                .toList();
+    }
+
+    /** Read from the operating system: asking the JVM would inflate the figure. */
+    private static double[] percentsOfACore(List<Child> children, Duration span) throws InterruptedException {
+        List<Duration> before = children.stream().map(Child::cpuTime).toList();
+        TimeUnit.NANOSECONDS.sleep(span.toNanos());
+        return IntStream.range(0, children.size())
+                .mapToDouble(i ->
+                        100.0 * children.get(i).cpuTime().minus(before.get(i)).toNanos() / span.toNanos())
+                .toArray();
     }
 
     /** The JVM that is measured: addresses of the voters, home of their directories, names of its nodes. Answers questions. */
