@@ -292,6 +292,7 @@
                   <!-- Ours take their place, see src/engine. -->
                   <artifact>io.atomix:atomix-raft</artifact>
                   <excludes>
+                    <exclude>io/atomix/protocols/raft/roles/CandidateRole*.class</exclude>
                     <exclude>io/atomix/protocols/raft/roles/FollowerRole*.class</exclude>
                     <exclude>io/atomix/protocols/raft/storage/RaftStorage*.class</exclude>
                     <exclude>io/atomix/protocols/raft/storage/log/RaftLog.class</exclude>

@@ -1,7 +1,9 @@
 package dev.confab.internal.journal;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A disk in memory that forgets what was not forced, is full or fails when told to, and can be damaged. A power loss decides for
@@ -34,6 +37,12 @@ public final class ForgetfulDisk implements Disk {
     private TreeMap<String, Content> forcedNames = new TreeMap<>();
     private int generation;
     private int forces;
+    private volatile Duration forceDelay = Duration.ZERO;
+
+    /** From now on each force of a file or of the names takes that long. */
+    public void delayForces(Duration delay) {
+        forceDelay = delay;
+    }
 
     /** The next operation of that kind fails, those after it do not. */
     public synchronized void failNext(Operation operation, IOException cause) {
@@ -158,9 +167,21 @@ public final class ForgetfulDisk implements Disk {
     }
 
     @Override
-    public synchronized void forceNames() throws IOException {
-        check(Operation.FORCE_NAMES);
-        forcedNames = new TreeMap<>(names);
+    public void forceNames() throws IOException {
+        delayForce();
+        synchronized (this) {
+            check(Operation.FORCE_NAMES);
+            forcedNames = new TreeMap<>(names);
+        }
+    }
+
+    private void delayForce() throws InterruptedIOException {
+        try {
+            TimeUnit.NANOSECONDS.sleep(forceDelay.toNanos());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted during a force");
+        }
     }
 
     private Content named(String name) {
@@ -308,6 +329,7 @@ public final class ForgetfulDisk implements Disk {
 
         @Override
         public void force() throws IOException {
+            delayForce();
             synchronized (ForgetfulDisk.this) {
                 requireAlive();
                 check(Operation.FORCE);

@@ -29,7 +29,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * could have two: the one that was not the latest was never stopped, and then a follower lost the leader that it heard once or
  * twice a second. Confined to the engine's thread.
  */
-public final class FollowerRole extends ActiveRole {
+public class FollowerRole extends ActiveRole {
 
     /**
      * How often a voter that is still applying what was committed before its start lets the timeout pass: it is slow itself, and would
@@ -63,12 +63,12 @@ public final class FollowerRole extends ActiveRole {
     }
 
     /** Polls the other voters after one to two election timeouts, unless a leader is heard before. */
-    private void waitForLeader() {
+    final void waitForLeader() {
         Duration timeout = raft.getElectionTimeout();
         startTimer(timeout.plusNanos(ThreadLocalRandom.current().nextLong(timeout.toNanos())), this::timedOut);
     }
 
-    private void timedOut() {
+    void timedOut() {
         boolean isCatchingUp = raft.getFirstCommitIndex() > 0 && raft.getState() != RaftContext.State.READY;
         if (isCatchingUp && ++waitedToCatchUp <= WAITS_TO_CATCH_UP_MAX) {
             waitForLeader();
@@ -90,11 +90,9 @@ public final class FollowerRole extends ActiveRole {
     public void poll() {
         raft.setLeader(null);
         startTimer(raft.getElectionTimeout(), this::waitForLeader);
-        List<DefaultRaftMember> others = raft.getCluster().getActiveMemberStates().stream()
-                .map(RaftMemberContext::getMember)
-                .toList();
+        List<DefaultRaftMember> others = otherVoters();
         if (others.isEmpty()) {
-            raft.transition(RaftServer.Role.CANDIDATE);
+            stand();
             return;
         }
         Quorum quorum = new Quorum(raft.getCluster().getQuorum(), this::polled);
@@ -103,6 +101,17 @@ public final class FollowerRole extends ActiveRole {
                 .poll(voter.memberId(), request)
                 .whenCompleteAsync(
                         (response, failure) -> answered(voter, response, failure, quorum), raft.getThreadContext()));
+    }
+
+    /** Stands for election in the next term. */
+    void stand() {
+        raft.transition(RaftServer.Role.CANDIDATE);
+    }
+
+    final List<DefaultRaftMember> otherVoters() {
+        return raft.getCluster().getActiveMemberStates().stream()
+                .map(RaftMemberContext::getMember)
+                .toList();
     }
 
     private PollRequest pollRequest() {
@@ -138,7 +147,7 @@ public final class FollowerRole extends ActiveRole {
             return;
         }
         if (isMajorityInFavour) {
-            raft.transition(RaftServer.Role.CANDIDATE);
+            stand();
         } else {
             waitForLeader();
         }

@@ -62,7 +62,7 @@ public final class RaftMessages extends EngineProtocol {
     /** The voters' small talk: a lost one is soon repeated. */
     private static final Duration SHORT = Duration.ofSeconds(2);
 
-    /** Changes of the group and chunks of snapshots. */
+    /** Changes of the group, chunks of snapshots, and votes, which wait for four forces and cost a term if given up. */
     private static final Duration LONG = Duration.ofSeconds(10);
 
     private final VoterId self;
@@ -214,7 +214,7 @@ public final class RaftMessages extends EngineProtocol {
 
     @Override
     public CompletableFuture<VoteResponse> vote(MemberId member, VoteRequest request) {
-        return say(member, request, SHORT);
+        return say(member, request, LONG);
     }
 
     @Override

@@ -1,0 +1,40 @@
+package dev.confab.internal.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Voters whose disks take long for each force. */
+@Tag("cluster")
+final class SlowDiskTest {
+
+    /** Less than an election timeout, but the four forces of a vote take more than two. */
+    private static final Duration FORCE = Duration.ofMillis(160);
+
+    @TempDir
+    private Path home;
+
+    @Test
+    void shouldWriteAgainAfterTheLeaderDiedIfAVoteOutlastsTheElectionTimeout() {
+        VoterGroup group = new VoterGroup(home, 3, 1, Set.of());
+        try (FaultScenario scenario = new FaultScenario(group, new Random(1))) {
+            // given
+            group.startAll();
+            scenario.settle();
+            group.names.forEach(name -> group.disk(name).delayForces(FORCE));
+
+            // when
+            group.kill(scenario.leader());
+
+            // then
+            scenario.requireWrites("two of three voters are there");
+            assertThat(group.checker.violations()).isEmpty();
+        }
+    }
+}
