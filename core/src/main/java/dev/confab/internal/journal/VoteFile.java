@@ -20,6 +20,9 @@ public final class VoteFile implements AutoCloseable {
     /** The most bytes that the name of a candidate may have. */
     public static final int VOTE_BYTES_MAX = 1024;
 
+    /** One for each slot. */
+    public static final int FORCES_PER_WRITE = 2;
+
     static final String FILE_NAME = "vote";
     private static final int SLOT_BYTES = 4096;
     private static final long MAGIC = 0x434F_4E46_4142_5654L; // CONFABVT

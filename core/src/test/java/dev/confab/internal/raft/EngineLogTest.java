@@ -2,12 +2,15 @@ package dev.confab.internal.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.internal.journal.AcknowledgedPosition;
+import dev.confab.internal.journal.ForgetfulDisk;
 import dev.confab.testing.LogCapture;
 import io.atomix.storage.StorageException;
 import io.atomix.utils.logging.ContextualLoggerFactory;
 import io.atomix.utils.logging.LoggerContext;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -70,6 +73,25 @@ final class EngineLogTest {
         line.say(count -> said.append(RateLimitedLog.suffix(count)));
 
         assertThat(said).hasToString("1; 1000 of this kind since this was last said");
+    }
+
+    @Test
+    void shouldSayOnceThatTheDiskIsTooSlow(@TempDir Path directory) {
+        ForgetfulDisk disk = new ForgetfulDisk();
+        LedgerOptions options =
+                new LedgerOptions(directory, true, path -> disk, Duration.ofMillis(20), Duration.ofMillis(4));
+        try (GuardedEngine voter =
+                new GuardedEngine(options, new InMemoryAcknowledgedPosition(AcknowledgedPosition.NOTHING))) {
+            disk.delayForces(Duration.ofMillis(25));
+
+            voter.run(() -> voter.context.setTerm(1));
+            voter.run(() -> voter.context.setTerm(2));
+
+            assertThat(read.lines())
+                    .singleElement()
+                    .asString()
+                    .contains("an fsync in " + directory, "electionTimeout of 20 ms");
+        }
     }
 
     /** Proves that a voter without a majority says so in one line. */

@@ -51,7 +51,8 @@ public final class RaftFiles extends RaftStorage {
         opened.add(journal::close);
         this.log = new RaftJournal(journal, guard);
         ConfigurationFile configurations = ConfigurationFile.open(disk);
-        this.metaStore = new RaftMetaStore(votes, configurations, guard);
+        this.metaStore =
+                new RaftMetaStore(votes, configurations, guard, new SlowDiskWarning(options, System::nanoTime));
         this.hasLostTheVoters = configurations.current() == null
                 && (votes.term() > 0 || !journal.last().equals(Position.NONE));
         this.snapshots = new RaftSnapshots(SnapshotDirectory.open(disk), log, guard);
