@@ -14,7 +14,7 @@ import java.time.Duration;
  */
 record Scale(int runs, Duration span, Duration silence, int silentPuts, int starts, int forks) {
 
-    /** The figures of the table: all harnesses in about 25 minutes. */
+    /** The figures of the table. */
     static final Scale FULL = new Scale(3, Duration.ofSeconds(5), Duration.ofSeconds(5), 7, 7, 2);
 
     /** Shows that a harness works; its figures mean little. */
