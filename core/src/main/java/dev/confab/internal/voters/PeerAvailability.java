@@ -61,7 +61,7 @@ final class PeerAvailability {
         this.rules = rules;
     }
 
-    /** Takes note of who is away, so that a leader knows for how long. Call it a few times a second. */
+    /** Takes note of who is away, so that a leader knows for how long. */
     void onTick(Voters voters, long nowNanos) {
         Set<PeerId> away = new HashSet<>();
         for (Voters.Seat seat : voters.seats()) {

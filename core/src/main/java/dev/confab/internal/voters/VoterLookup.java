@@ -66,7 +66,6 @@ final class VoterLookup {
         this.loop = loop;
     }
 
-    /** Call it a few times a second. */
     void onTick(Ledger ledger, long nowNanos) {
         if (ledger.voters().isMember(self)) {
             seated = ledger;

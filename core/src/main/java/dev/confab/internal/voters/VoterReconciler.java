@@ -79,7 +79,6 @@ final class VoterReconciler {
         this.loop = loop;
     }
 
-    /** Call it a few times a second. */
     void onTick(Ledger ledger, long nowNanos) {
         long led = ledger.isLeader() ? ledger.term() : NOT_LEADING;
         if (led == NOT_LEADING || term != NOT_LEADING && term != led) { // it may have led twice since the last tick

@@ -23,7 +23,10 @@ public interface GossipListener {
      */
     void onPeer(PeerChange change, Member peer);
 
-    /** A peer told how far it has come; comes with every probe and every answer. No step need follow: wake the loop if one is wanted. */
+    /**
+     * A peer told how far it has come; called for every probe and every answer. The loop does not step its parts after a routine probe:
+     * a listener that needs a step must wake it.
+     */
     void onHeard(Hello from, Head head);
 
     /** A peer's history contradicts this node's. Nothing was merged; this is an alarm. */

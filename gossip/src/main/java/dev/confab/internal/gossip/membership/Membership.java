@@ -110,8 +110,8 @@ public final class Membership {
     }
 
     /**
-     * How long from now it has nothing to do, if no message comes: zero, for every few tens of milliseconds, while a peer is suspected
-     * or probed for another node. A second after the last tick at most. A sleep of that length is not taken for a pause.
+     * How long the caller may sleep if no message comes: until a second after the last tick at most. That sleep is not taken for a pause.
+     * Zero while a peer is suspected or probed for another node; then tick every few tens of milliseconds.
      */
     public long nanosUntilDue(long nowNanos) {
         if (hasLeft()) {

@@ -44,7 +44,7 @@ final class PauseTolerantClock {
         return livedNanos;
     }
 
-    /** Plans a sleep until that lived time at most, and returns how long it is from now; none before a pause is taken. */
+    /** Returns how long to sleep from now, until lived time {@code dueNanos} at most; zero while a pause waits for {@link #takePause}. */
     long planSleep(long dueNanos, long nowNanos, boolean isResting) {
         long since = isStarted ? nowNanos - lastNanos : 0;
         plannedSleepNanos = Math.min(dueNanos - livedNanos, isResting ? REST_MAX_NANOS : WAIT_MAX_NANOS);
