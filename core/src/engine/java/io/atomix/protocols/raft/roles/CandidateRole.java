@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Takes the place of the engine's own class: a voter that stands for election in one term. After a timeout it polls as a follower does,
- * and goes on counting votes meanwhile. A voter answers the poll after the vote, so a slow vote still wins. The engine's began a new term
+ * and goes on counting votes meanwhile. A voter answers the poll after the vote, so a slow vote can still win. The engine's began a new term
  * with each timeout, and never won if storing a vote took longer than that. Confined to the engine's thread.
  */
 public final class CandidateRole extends FollowerRole {

@@ -1,5 +1,6 @@
 package io.atomix.protocols.raft.roles;
 
+import dev.confab.internal.raft.engine.GuardedRaftContext;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.cluster.impl.DefaultRaftMember;
@@ -64,7 +65,7 @@ public class FollowerRole extends ActiveRole {
 
     /** Polls the other voters after one to two election timeouts, unless a leader is heard before. */
     final void waitForLeader() {
-        Duration timeout = raft.getElectionTimeout();
+        Duration timeout = raft instanceof GuardedRaftContext guarded ? guarded.electionTimeoutWithBackOff() : raft.getElectionTimeout();
         startTimer(timeout.plusNanos(ThreadLocalRandom.current().nextLong(timeout.toNanos())), this::timedOut);
     }
 

@@ -14,6 +14,7 @@ import io.atomix.protocols.raft.impl.RaftContext;
 import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import io.atomix.utils.concurrent.SingleThreadContext;
 import io.atomix.utils.concurrent.ThreadContextFactory;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -27,6 +28,7 @@ public final class GuardedRaftContext extends RaftContext {
 
     private final RaftJournal log;
     private final Set<EngineDefect> leftOut;
+    private final ElectionBackOff backOff = new ElectionBackOff();
     private BooleanSupplier mayStand = () -> true;
     private Consumer<Voters> onOtherVoters = voters -> {};
 
@@ -65,6 +67,19 @@ public final class GuardedRaftContext extends RaftContext {
         onOtherVoters.accept(others);
     }
 
+    /** How long a follower or candidate waits for a leader at least. */
+    public Duration electionTimeoutWithBackOff() {
+        return backOff.applyTo(getElectionTimeout());
+    }
+
+    @Override
+    public void setTerm(long term) {
+        if (term > getTerm()) {
+            backOff.onNewTerm();
+        }
+        super.setTerm(term);
+    }
+
     /**
      * The engine forgets its vote whenever a leader becomes known or is lost ({@code RaftContext:370}), and could then vote
      * twice in one term. The vote stays until the term changes.
@@ -90,6 +105,9 @@ public final class GuardedRaftContext extends RaftContext {
                 getRole() == RaftServer.Role.LEADER && !leftOut.contains(EngineDefect.ACKNOWLEDGED_BEFORE_DURABLE);
         if (isOwnWord && commitIndex > log.forcedIndex()) {
             log.force();
+        }
+        if (commitIndex > getCommitIndex()) {
+            backOff.onCommit();
         }
         return super.setCommitIndex(commitIndex);
     }
