@@ -249,7 +249,10 @@ public final class ConfabOptions {
             return this;
         }
 
-        /** How long a voter waits for its leader before it calls an election, at least 200 ms. Default: 500 ms. */
+        /**
+         * How long a voter waits for its leader before it calls an election, at least 200 ms. Each failed election doubles the wait, up to
+         * eight times this value, until the next commit. Default: 500 ms.
+         */
         public Builder electionTimeout(Duration timeout) {
             if (timeout.compareTo(Duration.ofMillis(200)) < 0) {
                 throw new IllegalArgumentException("electionTimeout must be >= 200 ms, was " + timeout);

@@ -1,6 +1,7 @@
 package dev.confab.internal.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,6 +34,7 @@ final class SlowDiskTest {
             group.kill(scenario.leader());
 
             // then
+            await().atMost(Duration.ofMinutes(1)).until(() -> group.leader().isPresent()); // votes may split
             scenario.requireWrites("two of three voters are there");
             assertThat(group.checker.violations()).isEmpty();
         }

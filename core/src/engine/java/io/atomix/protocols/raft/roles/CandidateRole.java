@@ -35,19 +35,19 @@ public final class CandidateRole extends FollowerRole {
         return super.start().thenApply(started -> {
             raft.setTerm(term);
             raft.setLastVotedFor(raft.localMemberId());
-            waitForLeader(); // anew: the time for its own disk does not count
+            waitForLeader(); // again: storing term and vote must not use up the timeout
             requestVotes();
             return this;
         });
     }
 
-    /** It has waited to catch up as a follower already. */
+    /** Polls at once: this voter already waited to catch up as a follower. */
     @Override
     void timedOut() {
         poll();
     }
 
-    /** The engine ignores a transition to the present role. */
+    /** Becomes a follower first, because the engine ignores a transition to the current role. */
     @Override
     void stand() {
         raft.transition(RaftServer.Role.FOLLOWER);
@@ -64,7 +64,7 @@ public final class CandidateRole extends FollowerRole {
         VoteRequest request = voteRequest();
         others.forEach(voter -> raft.getProtocol()
                 .vote(voter.memberId(), request)
-                .whenCompleteAsync((response, failure) -> count(response, failure, quorum), raft.getThreadContext()));
+                .whenCompleteAsync((response, failure) -> countVote(response, failure, quorum), raft.getThreadContext()));
     }
 
     private VoteRequest voteRequest() {
@@ -77,7 +77,7 @@ public final class CandidateRole extends FollowerRole {
                 .build();
     }
 
-    private void count(VoteResponse response, Throwable failure, Quorum quorum) {
+    private void countVote(VoteResponse response, Throwable failure, Quorum quorum) {
         if (!isRunning()) {
             return;
         }

@@ -3,12 +3,12 @@ package dev.confab.internal.raft.engine;
 import java.time.Duration;
 
 /**
- * Doubles the election timeout for each term that ended without a commit. Random timeouts separate rivals only if they are longer than
+ * Doubles the election timeout for each term that ended without a commit. Random timeouts separate candidates only if they are longer than
  * an election (Raft §5.6), which on a slow disk they are not. Confined to the engine's thread.
  */
 final class ElectionBackOff {
 
-    /** An election takes eight forces in a row, and no leader lasts if one of them takes longer than the timeout. */
+    /** Eight timeouts, one for each force of an election. More would not help: no leader lasts if a force exceeds the timeout. */
     private static final int DOUBLINGS_MAX = 3;
 
     private boolean isTermWithoutCommit;

@@ -62,7 +62,7 @@ public final class RaftMessages extends EngineProtocol {
     /** The voters' small talk: a lost one is soon repeated. */
     private static final Duration SHORT = Duration.ofSeconds(2);
 
-    /** Changes of the group, chunks of snapshots, and votes, which wait for four forces and cost a term if given up. */
+    /** For voter changes, snapshot chunks and vote requests. A vote takes four forces, and one that times out can cost a term. */
     private static final Duration LONG = Duration.ofSeconds(10);
 
     private final VoterId self;

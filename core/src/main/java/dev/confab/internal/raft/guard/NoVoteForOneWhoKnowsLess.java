@@ -12,7 +12,7 @@ import io.atomix.protocols.raft.protocol.RaftRequest;
  *
  * <p>The same test on this voter itself: it does not stand while its own log ends before its own promise. A candidate whose
  * log is empty above a snapshot names the snapshot, or this guard would leave a group leaderless for ever ({@code
- * CandidateRole:133}).
+ * CandidateRole.voteRequest}).
  */
 final class NoVoteForOneWhoKnowsLess implements RaftGuard {
 

@@ -33,7 +33,7 @@ final class ElectionBackOffTest {
     }
 
     @Test
-    void shouldEndWithACommit() {
+    void shouldResetAfterACommit() {
         timeoutsInTerm(1);
         engine.hear(GuardedEngine.B, GuardedEngine.append(GuardedEngine.B, 2, 0, 0, 0, 2));
         assertThat(timeoutsInTerm(2)).as("a leader that has committed nothing").isEqualTo(2);
