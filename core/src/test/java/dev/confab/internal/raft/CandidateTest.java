@@ -3,7 +3,6 @@ package dev.confab.internal.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.confab.internal.journal.AcknowledgedPosition;
 import dev.confab.internal.raft.storage.RaftSerializers;
 import io.atomix.protocols.raft.RaftServer.Role;
 import io.atomix.protocols.raft.protocol.PollRequest;
@@ -35,10 +34,7 @@ final class CandidateTest {
 
     @BeforeEach
     void standAndTimeOut(@TempDir Path directory) {
-        engine = new GuardedEngine(
-                LedgerFixtures.options(directory, GuardedEngine.ELECTION_TIMEOUT, GuardedEngine.HEARTBEAT),
-                new InMemoryAcknowledgedPosition(AcknowledgedPosition.NOTHING),
-                GuardedEngine.transport(this::request));
+        engine = GuardedEngine.answeredBy(replies, directory);
         engine.run(() -> {
             engine.context.setElectionTimeout(Duration.ofMillis(1));
             engine.context.transition(Role.CANDIDATE);
@@ -126,11 +122,5 @@ final class CandidateTest {
 
     private static PollResponse pollAccepted() {
         return new PollResponse(RaftResponse.Status.OK, null, 1, true);
-    }
-
-    private CompletableFuture<byte[]> request() {
-        CompletableFuture<byte[]> reply = new CompletableFuture<>();
-        replies.add(reply);
-        return reply;
     }
 }

@@ -103,6 +103,20 @@ public final class GuardedEngine implements AutoCloseable {
         run(() -> {});
     }
 
+    /** An engine that adds a reply to that list for each request that it sends; the test completes them. */
+    static GuardedEngine answeredBy(List<CompletableFuture<byte[]>> replies, Path directory, EngineDefect... leftOut) {
+        Transport transport = transport(() -> {
+            CompletableFuture<byte[]> reply = new CompletableFuture<>();
+            replies.add(reply);
+            return reply;
+        });
+        return new GuardedEngine(
+                LedgerFixtures.options(directory, ELECTION_TIMEOUT, HEARTBEAT),
+                new InMemoryAcknowledgedPosition(AcknowledgedPosition.NOTHING),
+                transport,
+                leftOut);
+    }
+
     /** Takes every request and answers none, neither with a failure. */
     static Transport silence() {
         return transport(CompletableFuture::new);

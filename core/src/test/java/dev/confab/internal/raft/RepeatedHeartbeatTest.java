@@ -3,7 +3,6 @@ package dev.confab.internal.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.confab.internal.journal.AcknowledgedPosition;
 import dev.confab.internal.raft.guard.EngineDefect;
 import dev.confab.internal.raft.storage.RaftSerializers;
 import io.atomix.protocols.raft.RaftServer;
@@ -49,11 +48,7 @@ final class RepeatedHeartbeatTest {
     }
 
     private int requestsAfterAnAnswer(EngineDefect... leftOut) {
-        try (GuardedEngine engine = new GuardedEngine(
-                LedgerFixtures.options(directory, GuardedEngine.ELECTION_TIMEOUT, GuardedEngine.HEARTBEAT),
-                new InMemoryAcknowledgedPosition(AcknowledgedPosition.NOTHING),
-                GuardedEngine.transport(this::request),
-                leftOut)) {
+        try (GuardedEngine engine = GuardedEngine.answeredBy(replies, directory, leftOut)) {
             engine.run(() -> {
                 engine.context.setTerm(1);
                 engine.context.transition(RaftServer.Role.CANDIDATE);
@@ -69,11 +64,5 @@ final class RepeatedHeartbeatTest {
 
             return engine.get(replies::size) - FIRST_REQUESTS;
         }
-    }
-
-    private CompletableFuture<byte[]> request() {
-        CompletableFuture<byte[]> reply = new CompletableFuture<>();
-        replies.add(reply);
-        return reply;
     }
 }

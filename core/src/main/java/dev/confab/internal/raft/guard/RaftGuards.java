@@ -69,6 +69,7 @@ public final class RaftGuards {
                 new Guard(EngineDefect.LATE_FRAME_CUTS_THE_LOG, new NoLateFrameCutsTheLog(engine)),
                 new Guard(EngineDefect.COMMIT_BEYOND_WHAT_MATCHED, matching),
                 new Guard(EngineDefect.LEADER_OF_AN_OLDER_TERM_STAYS, new NoStaleLeader(engine)),
+                new Guard(EngineDefect.NEWER_TERM_MISSED, new NoNewerTermIsMissed(context, engine)),
                 new Guard(
                         EngineDefect.VOTE_FOR_ONE_WHO_KNOWS_LESS,
                         new UnknownPositionIsSettledByALeader(engine, positionStore, matching)),
