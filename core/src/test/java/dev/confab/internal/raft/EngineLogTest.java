@@ -78,10 +78,11 @@ final class EngineLogTest {
     @Test
     void shouldSayOnceThatTheDiskIsTooSlow(@TempDir Path directory) {
         ForgetfulDisk disk = new ForgetfulDisk();
-        LedgerOptions options =
-                new LedgerOptions(directory, true, path -> disk, Duration.ofMillis(20), Duration.ofMillis(4));
+        LedgerOptions options = new LedgerOptions(
+                directory, true, path -> disk, GuardedEngine.ELECTION_TIMEOUT, GuardedEngine.HEARTBEAT);
         try (GuardedEngine voter =
                 new GuardedEngine(options, new InMemoryAcknowledgedPosition(AcknowledgedPosition.NOTHING))) {
+            voter.run(() -> voter.context.setElectionTimeout(Duration.ofMillis(20)));
             disk.delayForces(Duration.ofMillis(25));
 
             voter.run(() -> voter.context.setTerm(1));
@@ -90,7 +91,7 @@ final class EngineLogTest {
             assertThat(read.lines())
                     .singleElement()
                     .asString()
-                    .contains("an fsync in " + directory, "electionTimeout of 20 ms");
+                    .contains("[a] an fsync took", "electionTimeout of 20 ms");
         }
     }
 

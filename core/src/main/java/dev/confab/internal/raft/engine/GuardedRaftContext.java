@@ -29,6 +29,7 @@ public final class GuardedRaftContext extends RaftContext {
     private final RaftJournal log;
     private final Set<EngineDefect> leftOut;
     private final ElectionBackOff backOff = new ElectionBackOff();
+    private final SlowDiskWarning slowDisk;
     private BooleanSupplier mayStand = () -> true;
     private Consumer<Voters> onOtherVoters = voters -> {};
 
@@ -43,6 +44,7 @@ public final class GuardedRaftContext extends RaftContext {
             Set<EngineDefect> leftOut) {
         super(self.id(), self, membership, protocol, storage, types, threads, true);
         this.log = storage.log();
+        this.slowDisk = new SlowDiskWarning(self.id(), System::nanoTime);
         this.leftOut = leftOut.isEmpty() ? EnumSet.noneOf(EngineDefect.class) : EnumSet.copyOf(leftOut);
     }
 
@@ -72,12 +74,13 @@ public final class GuardedRaftContext extends RaftContext {
         return backOff.applyTo(getElectionTimeout());
     }
 
+    /** Only a newer term counts, as in the engine. */
     @Override
     public void setTerm(long term) {
         if (term > getTerm()) {
             backOff.onNewTerm();
+            slowDisk.time(() -> super.setTerm(term), getElectionTimeout());
         }
-        super.setTerm(term);
     }
 
     /**

@@ -51,8 +51,7 @@ public final class RaftFiles extends RaftStorage {
         opened.add(journal::close);
         this.log = new RaftJournal(journal, guard);
         ConfigurationFile configurations = ConfigurationFile.open(disk);
-        this.metaStore =
-                new RaftMetaStore(votes, configurations, guard, new SlowDiskWarning(options, System::nanoTime));
+        this.metaStore = new RaftMetaStore(votes, configurations, guard);
         this.hasLostTheVoters = configurations.current() == null
                 && (votes.term() > 0 || !journal.last().equals(Position.NONE));
         this.snapshots = new RaftSnapshots(SnapshotDirectory.open(disk), log, guard);

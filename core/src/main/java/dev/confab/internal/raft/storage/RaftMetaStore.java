@@ -15,18 +15,16 @@ final class RaftMetaStore extends MetaStore {
     private final VoteFile votes;
     private final ConfigurationFile configurations;
     private final DiskGuard disk;
-    private final SlowDiskWarning slowDisk;
 
-    RaftMetaStore(VoteFile votes, ConfigurationFile configurations, DiskGuard disk, SlowDiskWarning slowDisk) {
+    RaftMetaStore(VoteFile votes, ConfigurationFile configurations, DiskGuard disk) {
         this.votes = votes;
         this.configurations = configurations;
         this.disk = disk;
-        this.slowDisk = slowDisk;
     }
 
     @Override
     public void storeTerm(long term) {
-        slowDisk.time(VoteFile.FORCES_PER_WRITE, () -> disk.run(() -> votes.term(term)));
+        disk.run(() -> votes.term(term));
     }
 
     @Override

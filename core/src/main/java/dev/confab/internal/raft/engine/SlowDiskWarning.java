@@ -1,0 +1,43 @@
+package dev.confab.internal.raft.engine;
+
+import dev.confab.internal.journal.VoteFile;
+import dev.confab.internal.raft.RateLimitedLog;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Warns if a force takes longer than the election timeout. A leader sends no heartbeat during a force, so on such a disk it cannot stay
+ * leader. Thread-safe.
+ */
+final class SlowDiskWarning {
+
+    private static final Logger log = LoggerFactory.getLogger(SlowDiskWarning.class);
+
+    private final String voter;
+    private final LongSupplier nanoTime;
+    private final RateLimitedLog warnings;
+
+    SlowDiskWarning(String voter, LongSupplier nanoTime) {
+        this.voter = voter;
+        this.nanoTime = nanoTime;
+        this.warnings = new RateLimitedLog(nanoTime);
+    }
+
+    /** Runs one write of the {@link VoteFile}, which is small and precedes each change of leader. */
+    void time(Runnable write, Duration electionTimeout) {
+        long startNanos = nanoTime.getAsLong();
+        write.run();
+        Duration force = Duration.ofNanos(nanoTime.getAsLong() - startNanos).dividedBy(VoteFile.FORCES_PER_WRITE);
+        if (force.compareTo(electionTimeout) > 0) {
+            warnings.say(count -> log.warn(
+                    "[{}] an fsync took {} ms, more than the electionTimeout of {} ms: leaders change and writes may fail."
+                            + " Use a faster or less busy disk; up to a second per fsync, raising electionTimeout and writeDeadline helps{}",
+                    voter,
+                    force.toMillis(),
+                    electionTimeout.toMillis(),
+                    RateLimitedLog.suffix(count)));
+        }
+    }
+}
