@@ -52,7 +52,8 @@ final class Writer {
 
     private void fill(VoterGroup.Running leader, List<CompletableFuture<?>> sent) {
         Semaphore open = outstanding.computeIfAbsent(leader.ledger(), ledger -> new Semaphore(OUTSTANDING));
-        while (open.tryAcquire()) {
+        // counted: a deposed leader fails each put at once, which returns its permit
+        for (int i = 0; i < OUTSTANDING && open.tryAcquire(); i++) {
             sent.add(put(leader).whenComplete((done, failure) -> open.release()));
         }
     }
