@@ -24,7 +24,8 @@ enum FaultMix {
     COMPACTED_LOGS(3, 3, 1, GroupFault.RETURN_TO_A_COMPACTED_LOG),
     OLD_CONFIGURATIONS(3, 3, 8, GroupFault.OLD_CONFIGURE, GroupFault.CUT_LEADER, GroupFault.HEAL),
     STRANGERS(3, 3, 8, GroupFault.STRANGER_JOINS, GroupFault.STRANGER_SENDS_AWAY, GroupFault.STRANGER_STANDS),
-    SINGLE_LINKS(3, 3, 8, GroupFault.CUT_LINK, GroupFault.HEAL, GroupFault.STRANGER_STANDS),
+    SINGLE_LINKS(
+            3, 3, 8, GroupFault.CUT_LINK, GroupFault.CUT_LINK_IN_SILENCE, GroupFault.HEAL, GroupFault.STRANGER_STANDS),
     LOST_ANSWERS(3, 3, 2, GroupFault.LOSE_THE_ANSWERS_TO_A_WRITE),
     LONG_ABSENCES(3, 3, 1, GroupFault.RETURN_EMPTY_AFTER_SECONDS),
     POISON(5, 5, 8, GroupFault.POISON_ONE, GroupFault.CUT_LEADER, GroupFault.HEAL),
@@ -81,6 +82,7 @@ enum FaultMix {
     /** All but those that take long, and those for which more nodes than voters are needed. */
     private static GroupFault[] anything() {
         Set<GroupFault> left = EnumSet.of(
+                GroupFault.CUT_LINK_IN_SILENCE,
                 GroupFault.RETURN_TO_A_COMPACTED_LOG,
                 GroupFault.RETURN_EMPTY_AFTER_SECONDS,
                 GroupFault.CHANGE_VOTERS,

@@ -86,6 +86,18 @@ final class FaultScenario implements AutoCloseable {
         others(one).forEach(other -> group.network.cut(group.address(one), group.address(other)));
     }
 
+    /** Cuts a follower from its leader until it polls. Nobody writes meanwhile: the poll of a voter that is behind is refused anyway. */
+    void cutLinkInSilence() {
+        settle();
+        PeerId lost = leader();
+        PeerId follower = anyBut(lost);
+        group.network.cut(group.address(lost), group.address(follower));
+        require(
+                () -> !group.at(follower).ledger().leader().equals(Optional.of(lost)),
+                SETTLED,
+                "a follower does not miss its leader");
+    }
+
     /**
      * As a process that is stopped: its connections hold, and nothing comes of them. One at a time, for a majority must be left.
      */

@@ -30,6 +30,7 @@ enum GroupFault {
         PeerId one = scenario.any();
         scenario.group.network.cut(scenario.group.address(one), scenario.group.address(scenario.anyBut(one)));
     }),
+    CUT_LINK_IN_SILENCE(FaultScenario::cutLinkInSilence),
     /** The leader hears and is not heard. */
     MUTE_LEADER(scenario -> {
         PeerId leader = scenario.leader();
