@@ -13,7 +13,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Makes a leader ask for the term of a voter that refuses its Configure or Install, and step down if it is newer. Those answers carry no
  * term, and the engine repeats the request instead of sending an append ({@code LeaderAppender:184-203}), so that voter would stay out
- * until the next election. A poll asks, since voters of every release answer it with their term. Confined to the engine's thread.
+ * until the next election. It asks with a poll, which voters of every release answer with their term, whatever log position it names.
+ * Confined to the engine's thread.
  */
 final class NoNewerTermIsMissed implements RaftGuard {
 
