@@ -105,7 +105,7 @@ public record Status(
                 node.rejections(),
                 node.reads().settings().rejected(),
                 node.reads().settings().rejections(),
-                node.failure(),
+                node.failure().or(node.nodeHealth()::staleView),
                 node.cluster().rules());
     }
 }

@@ -142,9 +142,13 @@ final class FreshnessTest {
                 .hasMessageContaining("at most 1000 ms")
                 .hasMessageContaining("ms old");
         assertThat(survivor.map("app").get("key")).as("without a bound").contains("value");
+        await().atMost(TestCluster.PATIENCE)
+                .untilAsserted(() ->
+                        assertThat(survivor.status().problem()).get().asString().contains("no leader has confirmed"));
 
         cluster.stop(left);
         assertThat(survivor.connection()).isEqualTo(Connection.CLOSED);
+        assertThat(survivor.status().problem().orElse("")).doesNotContain("no leader has confirmed");
         Confab alone = cluster.start(left);
         alone.awaitReady(SOON);
         assertThat(alone.freshness()).isInstanceOf(Freshness.Disk.class);

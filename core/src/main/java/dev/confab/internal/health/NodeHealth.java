@@ -30,6 +30,7 @@ public final class NodeHealth implements Steppable {
     private final OtherMembers others;
     private final SeedContacts contacts;
     private final StartupRefresh startupRefresh;
+    private final StaleViewProblem staleView = new StaleViewProblem(this::isServingStale, System::nanoTime);
 
     public NodeHealth(
             NodeOptions options,
@@ -87,6 +88,11 @@ public final class NodeHealth implements Steppable {
         return contacts.problem(gossip.members().values());
     }
 
+    /** Says that the view has not been live for a while; absent otherwise. */
+    public Optional<String> staleView() {
+        return staleView.text();
+    }
+
     /** How this node stands to its cluster. */
     public Connection connection() {
         return connection.now();
@@ -106,6 +112,7 @@ public final class NodeHealth implements Steppable {
     @Override
     public void onTick() {
         connection.onTick(this::facts);
+        staleView.onTick();
     }
 
     /** Before the view is too old to be live nothing changes by itself. */
@@ -125,10 +132,15 @@ public final class NodeHealth implements Steppable {
     }
 
     private ConnectionStates.Facts facts(boolean hearsOthers) {
-        boolean isLive = viewAge()
-                .filter(age -> age.compareTo(options.liveWithin()) <= 0)
-                .isPresent();
-        return new ConnectionStates.Facts(readiness.isReady(), isLive, !isDiskFailing(), hasOthers(), hearsOthers);
+        return new ConnectionStates.Facts(readiness.isReady(), isLive(), !isDiskFailing(), hasOthers(), hearsOthers);
+    }
+
+    private boolean isLive() {
+        return viewAge().filter(age -> age.compareTo(options.liveWithin()) <= 0).isPresent();
+    }
+
+    private boolean isServingStale() {
+        return readiness.isReady() && !isLive() && connection() != Connection.CLOSED;
     }
 
     /** By what it heard since its start, or by who founded the cluster. */

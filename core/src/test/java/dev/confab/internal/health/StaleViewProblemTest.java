@@ -1,0 +1,51 @@
+package dev.confab.internal.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** When a stale view becomes a problem, in virtual time. */
+final class StaleViewProblemTest {
+
+    private static final long PATIENCE = StaleViewProblem.PATIENCE.toNanos();
+
+    private boolean isStale;
+    private long now = -5;
+    private final StaleViewProblem problem = new StaleViewProblem(() -> isStale, () -> now);
+
+    @Test
+    void shouldReportAViewThatStaysStaleUntilItIsLive() {
+        stay(true, PATIENCE - 1);
+        assertThat(problem.text()).isEmpty();
+
+        now++;
+        assertThat(problem.text()).get().asString().contains("majority of the voters");
+
+        isStale = false;
+        assertThat(problem.text()).isEmpty();
+    }
+
+    @Test
+    void shouldNotAddUpSeparateOutages() {
+        stay(true, PATIENCE - 1);
+        stay(false, 1);
+        stay(true, PATIENCE - 1);
+
+        assertThat(problem.text()).isEmpty();
+    }
+
+    @Test
+    void shouldNotCountAPauseOfTheProcess() {
+        stay(false, 10 * PATIENCE);
+
+        isStale = true;
+
+        assertThat(problem.text()).isEmpty();
+    }
+
+    private void stay(boolean stale, long nanos) {
+        isStale = stale;
+        problem.onTick();
+        now += nanos;
+    }
+}
