@@ -28,7 +28,8 @@ public final class MemoryLedger implements Ledger {
                 clock,
                 System::nanoTime,
                 entry -> CompletableFuture.runAsync(() -> stateMachine.apply(entry), thread),
-                () -> {});
+                () -> {},
+                TimeoutScale.NONE);
     }
 
     @Override

@@ -142,7 +142,11 @@ public final class PositionExchange {
         return addresses
                 .apply(peer.node())
                 .map(address -> transport
-                        .request(address, SUBJECT, question(peer), DEADLINE)
+                        .request(
+                                address,
+                                SUBJECT,
+                                question(peer),
+                                TimeoutScale.of(context.getElectionTimeout()).apply(DEADLINE))
                         .thenApply(Word::decode))
                 .orElseGet(() -> CompletableFuture.failedFuture(
                         new IllegalStateException("the address of voter " + peer + " is not known yet")));

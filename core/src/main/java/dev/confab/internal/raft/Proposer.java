@@ -27,7 +27,7 @@ public final class Proposer {
     /** How many proposals may wait. */
     static final int WAITING_MAX = 4_096;
 
-    /** How long the engine may take with one entry. */
+    /** How long the engine may take with one entry, before the {@link TimeoutScale}. */
     static final Duration ENTRY_MAX = Duration.ofSeconds(2);
 
     private final long origin;
@@ -35,6 +35,7 @@ public final class Proposer {
     private final LongSupplier nanoTime;
     private final Function<byte[], CompletableFuture<Void>> append;
     private final Runnable onStuck;
+    private final Duration entryMax;
     private final Deque<Proposal> waiting = new ArrayDeque<>();
     private @Nullable UnderWay underWay;
     private long lastNumber;
@@ -59,12 +60,14 @@ public final class Proposer {
             Clock clock,
             LongSupplier nanoTime,
             Function<byte[], CompletableFuture<Void>> append,
-            Runnable onStuck) {
+            Runnable onStuck,
+            TimeoutScale scale) {
         this.origin = origin;
         this.clock = clock;
         this.nanoTime = nanoTime;
         this.append = append;
         this.onStuck = onStuck;
+        this.entryMax = scale.apply(ENTRY_MAX);
     }
 
     CompletableFuture<List<Answer>> propose(byte[] items) {
@@ -117,13 +120,13 @@ public final class Proposer {
         UnderWay stuck;
         synchronized (this) {
             stuck = underWay;
-            if (stuck == null || nanoTime.getAsLong() - stuck.sentNanos() <= ENTRY_MAX.toNanos()) {
+            if (stuck == null || nanoTime.getAsLong() - stuck.sentNanos() <= entryMax.toNanos()) {
                 return;
             }
             underWay = null;
         }
         onStuck.run();
-        fail(stuck, new IllegalStateException("the engine did not answer within " + ENTRY_MAX));
+        fail(stuck, new IllegalStateException("the engine did not answer within " + entryMax));
     }
 
     private void sendNext() {

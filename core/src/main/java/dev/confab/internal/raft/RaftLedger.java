@@ -79,7 +79,12 @@ public final class RaftLedger implements Ledger {
         this.onDiskFailure = onDiskFailure;
         // before the engine, whose disk may fail while it is put together: the host tells the proposer
         this.proposer = new Proposer(
-                ThreadLocalRandom.current().nextLong(), clock, System::nanoTime, this::append, this::onStuck);
+                ThreadLocalRandom.current().nextLong(),
+                clock,
+                System::nanoTime,
+                this::append,
+                this::onStuck,
+                TimeoutScale.of(options.electionTimeout()));
         Host host = new Host();
         this.stateMachine = new ReplicatedStateMachine(self.node().name(), host, listener);
         this.engine = new Engine(

@@ -37,9 +37,12 @@ public final class CommandSender implements Steppable {
 
     /**
      * How long it may take if the leader is slow, as when many nodes write at once: what is sent again too early is more work for it, and
-     * in the end it answers nobody in time.
+     * in the end it answers nobody in time. A long deadline allows more, see {@link #ATTEMPTS_MIN}.
      */
     static final Duration SLOW_ATTEMPT_MAX = Duration.ofSeconds(4);
+
+    /** How many attempts fit into a long deadline. With a fixed limit, a leader that is always slower would never be heard. */
+    private static final int ATTEMPTS_MIN = 3;
 
     private static final Logger log = LoggerFactory.getLogger(CommandSender.class);
     private static final long WARNING_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
@@ -52,7 +55,7 @@ public final class CommandSender implements Steppable {
     private final PendingCommands waiting = new PendingCommands();
     private long answeredNanos; // when the leader last did something for this node
     private long warnedNanos; // when the log last said that commands wait for long
-    private long attemptNanos = ATTEMPT_MAX.toNanos(); // how long the next attempt may take
+    private long attemptNanos = ATTEMPT_MAX.toNanos(); // how long the next attempt should take at most
     private @Nullable Flight flight;
     private boolean isPaused;
     private boolean isClosed;
@@ -194,10 +197,21 @@ public final class CommandSender implements Steppable {
 
     private @Nullable Flight take() {
         List<PendingCommand> batch = waiting.takeBatch();
+        if (batch.isEmpty()) {
+            return null;
+        }
         Optional<PeerId> leader = route.leader();
-        Duration atMost =
-                leader.isPresent() ? Duration.ofNanos(attemptNanos) : ATTEMPT_MAX; // any node says at once who leads
-        return batch.isEmpty() ? null : new Flight(batch, nanoTime.getAsLong(), atMost, leader);
+        Duration atMost = leader.isPresent() ? attemptTimeout(batch) : ATTEMPT_MAX; // any node says at once who leads
+        return new Flight(batch, nanoTime.getAsLong(), atMost, leader);
+    }
+
+    /** By the longest deadline, so that a hurried command does not cut short each attempt of a patient one. */
+    private Duration attemptTimeout(List<PendingCommand> batch) {
+        long limitNanos = SLOW_ATTEMPT_MAX.toNanos();
+        for (PendingCommand command : batch) {
+            limitNanos = Math.max(limitNanos, command.patienceNanos() / ATTEMPTS_MIN);
+        }
+        return Duration.ofNanos(Math.min(attemptNanos, limitNanos));
     }
 
     private void onReturn(Flight returned, @Nullable List<Answer> answers, @Nullable Throwable failure) {
@@ -225,7 +239,7 @@ public final class CommandSender implements Steppable {
     private void learnPatience(Flight returned, boolean hasAnswers) {
         long tookNanos = nanoTime.getAsLong() - returned.sentNanos();
         long nextNanos = hasAnswers ? 4 * tookNanos : Math.max(attemptNanos, 2 * tookNanos);
-        attemptNanos = Math.max(ATTEMPT_MAX.toNanos(), Math.min(nextNanos, SLOW_ATTEMPT_MAX.toNanos()));
+        attemptNanos = Math.max(ATTEMPT_MAX.toNanos(), nextNanos);
     }
 
     private void settle(Flight returned, List<Answer> answers, boolean isCurrent, List<Runnable> completions) {

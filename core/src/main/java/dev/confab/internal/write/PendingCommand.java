@@ -79,6 +79,11 @@ final class PendingCommand {
         lastFailure = failure;
     }
 
+    /** Its deadline, as a length of time. */
+    long patienceNanos() {
+        return patienceNanos;
+    }
+
     /** Whether it has waited for as long as it may if nobody answers. */
     boolean isSlow(long nowNanos) {
         return nowNanos - sinceNanos >= patienceNanos;

@@ -72,7 +72,8 @@ public final class GuardedEngine implements AutoCloseable {
             Transport transport,
             EngineDefect... leftOut) {
         VoterId self = VoterId.of(SELF);
-        RaftMessages messages = new RaftMessages(self, transport, peer -> Optional.of(NOWHERE), Set.of(leftOut));
+        RaftMessages messages =
+                new RaftMessages(self, transport, peer -> Optional.of(NOWHERE), TimeoutScale.NONE, Set.of(leftOut));
         ReplicatedStateMachine.Host host = new ReplicatedStateMachine.Host() {
             @Override
             public void onApplied(Batch batch, List<Answer> answers) {

@@ -22,7 +22,8 @@ final class ProposerTest {
     private final Deque<Handed> handed = new ArrayDeque<>();
     private int stuck;
     private long now;
-    private final Proposer proposer = new Proposer(1, Clock.systemUTC(), () -> now, this::append, () -> stuck++);
+    private final Proposer proposer =
+            new Proposer(1, Clock.systemUTC(), () -> now, this::append, () -> stuck++, TimeoutScale.NONE);
 
     private record Handed(Batch batch, CompletableFuture<Void> taken) {}
 

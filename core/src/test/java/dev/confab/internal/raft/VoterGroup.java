@@ -41,6 +41,7 @@ final class VoterGroup implements AutoCloseable {
     private final Replay replay = new Replay();
     private final Path home;
     private final Set<EngineDefect> leftOut;
+    private Duration electionTimeout = ELECTION_TIMEOUT;
     private long starts;
     private boolean isClosed;
 
@@ -70,6 +71,11 @@ final class VoterGroup implements AutoCloseable {
         this.checker = new InvariantChecker(firstVoters, ELECTION_TIMEOUT, System::nanoTime);
     }
 
+    /** For the voters that start from now on. */
+    synchronized void raiseElectionTimeout(Duration timeout) {
+        electionTimeout = timeout;
+    }
+
     /** Starts those that are down. */
     synchronized void startAll() {
         names.stream().filter(name -> !running.containsKey(name)).forEach(this::start);
@@ -89,8 +95,7 @@ final class VoterGroup implements AutoCloseable {
                 networkFaults,
                 checker);
         RecordingListener listener = new RecordingListener();
-        LedgerOptions options =
-                new LedgerOptions(home, true, directory -> disks.get(name), ELECTION_TIMEOUT, HEARTBEAT);
+        LedgerOptions options = new LedgerOptions(home, true, directory -> disks.get(name), electionTimeout, HEARTBEAT);
         RaftLedger ledger = RaftLedger.start(
                 id,
                 firstVoters,

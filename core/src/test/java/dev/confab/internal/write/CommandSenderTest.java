@@ -215,6 +215,21 @@ final class CommandSenderTest {
         assertThat(put.join().decision().revision()).isEqualTo(2);
     }
 
+    @Test
+    void shouldWaitForASlowLeaderUpToAThirdOfALongDeadline() {
+        commandSender.submit(new Cause("a", "a", ""), new Command.Sync(), Duration.ofSeconds(60));
+        List<Long> seconds = new ArrayList<>();
+
+        for (int attempt = 0; attempt < 6; attempt++) {
+            seconds.add(patience.toSeconds());
+            now += patience.toNanos();
+            sent.remove().answers().completeExceptionally(new IllegalStateException("unanswered"));
+            commandSender.onTick();
+        }
+
+        assertThat(seconds).containsExactly(1L, 2L, 4L, 8L, 16L, 20L);
+    }
+
     /** Many nodes that write at once make a leader slow: if they asked again every second it would never catch up. */
     @Test
     void shouldWaitLongerForALeaderThatIsSlow() {

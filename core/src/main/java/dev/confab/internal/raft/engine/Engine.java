@@ -11,6 +11,7 @@ import dev.confab.internal.raft.LedgerOptions;
 import dev.confab.internal.raft.MissingLeader;
 import dev.confab.internal.raft.PositionExchange;
 import dev.confab.internal.raft.QuorumContact;
+import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.raft.guard.EngineDefect;
@@ -101,7 +102,8 @@ public final class Engine {
         files.findings().forEach(finding -> log.warn("[{}] {}", self, finding));
         this.hasLostTheVoters = files.hasLostTheVoters();
         MemberId member = self.memberId();
-        this.messages = new RaftMessages(self, transport, addresses, leftOut);
+        this.messages =
+                new RaftMessages(self, transport, addresses, TimeoutScale.of(options.electionTimeout()), leftOut);
         this.context = new GuardedRaftContext(
                 member,
                 new RaftMembership(self, transport.advertised()),

@@ -6,6 +6,7 @@ import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.TransportException;
 import dev.confab.internal.raft.NotLeaderException;
+import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.guard.EngineDefect;
 import dev.confab.internal.raft.guard.GuardChain;
@@ -67,6 +68,7 @@ public final class RaftMessages extends EngineProtocol {
 
     private final VoterId self;
     private final Transport transport;
+    private final TimeoutScale scale;
     private final Set<EngineDefect> leftOut;
     private final Function<PeerId, Optional<Address>> addresses;
     private final Map<Local, Function<Object, CompletableFuture<?>>> handlers = new ConcurrentHashMap<>();
@@ -89,11 +91,13 @@ public final class RaftMessages extends EngineProtocol {
             VoterId self,
             Transport transport,
             Function<PeerId, Optional<Address>> addresses,
+            TimeoutScale scale,
             Set<EngineDefect> leftOut) {
         this.self = self;
         this.leftOut = Set.copyOf(leftOut);
         this.transport = transport;
         this.addresses = addresses;
+        this.scale = scale;
         for (RaftRequestType kind : RaftRequestType.values()) {
             transport.onRequest(kind.subject(), (from, payload) -> hear(kind, from, payload));
         }
@@ -143,7 +147,7 @@ public final class RaftMessages extends EngineProtocol {
         }
         byte[] payload = TargetVoter.seal(target, requests.encode(request));
         return transport
-                .request(address.get(), RaftRequestType.of(request).subject(), payload, deadline)
+                .request(address.get(), RaftRequestType.of(request).subject(), payload, scale.apply(deadline))
                 .thenApply(answers::decode);
     }
 

@@ -33,7 +33,7 @@ final class SlowDiskWarning {
         if (force.compareTo(electionTimeout) > 0) {
             warnings.say(count -> log.warn(
                     "[{}] an fsync took {} ms, more than the electionTimeout of {} ms: leaders change and writes may fail."
-                            + " Use a faster or less busy disk; up to a second per fsync, raising electionTimeout and writeDeadline helps{}",
+                            + " Use a faster or less busy disk, or raise electionTimeout and writeDeadline on all nodes{}",
                     voter,
                     force.toMillis(),
                     electionTimeout.toMillis(),

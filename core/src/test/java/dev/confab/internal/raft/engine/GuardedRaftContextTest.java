@@ -6,6 +6,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.transport.InMemoryNetwork;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.raft.LedgerFixtures;
+import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.raft.VoterChanges;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.storage.DiskGuard;
@@ -39,7 +40,7 @@ final class GuardedRaftContextTest {
 
     private final Transport transport = new InMemoryNetwork().start("test", PeerId.of(SELF.id()));
     private final RaftMessages messages =
-            new RaftMessages(VoterId.of(SELF), transport, peer -> Optional.empty(), Set.of());
+            new RaftMessages(VoterId.of(SELF), transport, peer -> Optional.empty(), TimeoutScale.NONE, Set.of());
     private final DefaultPrimitiveTypeRegistry types = new DefaultPrimitiveTypeRegistry(List.of(new LedgerType(null)));
     private RaftContext context;
 
