@@ -64,7 +64,12 @@ public final class ClusterView {
 
     /** Who leads, as far as this node knows. */
     public Optional<PeerId> leader() {
-        return route.leader();
+        return route.leader().filter(leader -> isVoter() || !isGone(leader)); // only voters hear of elections
+    }
+
+    private boolean isGone(PeerId node) {
+        MemberView row = gossip.members().get(node);
+        return row != null && row.member().state().isGone();
     }
 
     /** Whether this node votes. */
