@@ -37,12 +37,12 @@ public final class CommandSender implements Steppable {
 
     /**
      * How long it may take if the leader is slow, as when many nodes write at once: what is sent again too early is more work for it, and
-     * in the end it answers nobody in time. A long deadline allows more, see {@link #ATTEMPTS_MIN}.
+     * in the end it answers nobody in time.
      */
     static final Duration SLOW_ATTEMPT_MAX = Duration.ofSeconds(4);
 
-    /** How many attempts fit into a long deadline. With a fixed limit, a leader that is always slower would never be heard. */
-    private static final int ATTEMPTS_MIN = 3;
+    /** How long an attempt may take after many that timed out. */
+    static final Duration RETRY_MAX = Duration.ofMinutes(1);
 
     private static final Logger log = LoggerFactory.getLogger(CommandSender.class);
     private static final long WARNING_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
@@ -55,7 +55,7 @@ public final class CommandSender implements Steppable {
     private final PendingCommands waiting = new PendingCommands();
     private long answeredNanos; // when the leader last did something for this node
     private long warnedNanos; // when the log last said that commands wait for long
-    private long attemptNanos = ATTEMPT_MAX.toNanos(); // how long the next attempt should take at most
+    private long attemptNanos = ATTEMPT_MAX.toNanos(); // how long the next attempt may take
     private @Nullable Flight flight;
     private boolean isPaused;
     private boolean isClosed;
@@ -197,21 +197,17 @@ public final class CommandSender implements Steppable {
 
     private @Nullable Flight take() {
         List<PendingCommand> batch = waiting.takeBatch();
-        if (batch.isEmpty()) {
-            return null;
-        }
         Optional<PeerId> leader = route.leader();
-        Duration atMost = leader.isPresent() ? attemptTimeout(batch) : ATTEMPT_MAX; // any node says at once who leads
-        return new Flight(batch, nanoTime.getAsLong(), atMost, leader);
+        return batch.isEmpty()
+                ? null
+                : new Flight(batch, nanoTime.getAsLong(), attemptTimeout(batch.get(0), leader.isPresent()), leader);
     }
 
-    /** By the longest deadline, so that a hurried command does not cut short each attempt of a patient one. */
-    private Duration attemptTimeout(List<PendingCommand> batch) {
-        long limitNanos = SLOW_ATTEMPT_MAX.toNanos();
-        for (PendingCommand command : batch) {
-            limitNanos = Math.max(limitNanos, command.patienceNanos() / ATTEMPTS_MIN);
-        }
-        return Duration.ofNanos(Math.min(attemptNanos, limitNanos));
+    /** Grows to half of the time that the command has waited: with a fixed limit, every attempt at a slower leader would time out. */
+    private Duration attemptTimeout(PendingCommand oldest, boolean isLeaderKnown) {
+        long usualNanos = isLeaderKnown ? attemptNanos : ATTEMPT_MAX.toNanos(); // other nodes say at once who leads
+        long grownNanos = oldest.waitedNanos(nanoTime.getAsLong(), answeredNanos) / 2;
+        return Duration.ofNanos(Math.max(usualNanos, Math.min(grownNanos, RETRY_MAX.toNanos())));
     }
 
     private void onReturn(Flight returned, @Nullable List<Answer> answers, @Nullable Throwable failure) {
@@ -239,7 +235,7 @@ public final class CommandSender implements Steppable {
     private void learnPatience(Flight returned, boolean hasAnswers) {
         long tookNanos = nanoTime.getAsLong() - returned.sentNanos();
         long nextNanos = hasAnswers ? 4 * tookNanos : Math.max(attemptNanos, 2 * tookNanos);
-        attemptNanos = Math.max(ATTEMPT_MAX.toNanos(), nextNanos);
+        attemptNanos = Math.max(ATTEMPT_MAX.toNanos(), Math.min(nextNanos, SLOW_ATTEMPT_MAX.toNanos()));
     }
 
     private void settle(Flight returned, List<Answer> answers, boolean isCurrent, List<Runnable> completions) {

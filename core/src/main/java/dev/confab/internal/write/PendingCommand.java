@@ -79,11 +79,6 @@ final class PendingCommand {
         lastFailure = failure;
     }
 
-    /** Its deadline, as a length of time. */
-    long patienceNanos() {
-        return patienceNanos;
-    }
-
     /** Whether it has waited for as long as it may if nobody answers. */
     boolean isSlow(long nowNanos) {
         return nowNanos - sinceNanos >= patienceNanos;
@@ -95,7 +90,12 @@ final class PendingCommand {
      * @param answeredNanos when the leader last did something for this node; the time before does not count
      */
     boolean isExpired(long nowNanos, long answeredNanos) {
-        return Math.min(nowNanos - sinceNanos, nowNanos - answeredNanos) >= patienceNanos && !isDone();
+        return waitedNanos(nowNanos, answeredNanos) >= patienceNanos && !isDone();
+    }
+
+    /** How much of its deadline has passed; see {@link #isExpired}. */
+    long waitedNanos(long nowNanos, long answeredNanos) {
+        return Math.min(nowNanos - sinceNanos, nowNanos - answeredNanos);
     }
 
     /** Takes note of a decision; returns whether it is the last word, or the command has to be sent (on). */

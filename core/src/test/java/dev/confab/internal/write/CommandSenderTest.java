@@ -38,6 +38,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command sender by itself: a route that the test answers, and time that the test advances. */
 final class CommandSenderTest {
@@ -55,10 +57,11 @@ final class CommandSenderTest {
 
         @Override
         public Optional<PeerId> leader() {
-            return Optional.of(leader);
+            return isLeaderKnown ? Optional.of(leader) : Optional.empty();
         }
     };
     private PeerId leader = PeerId.of("a");
+    private boolean isLeaderKnown = true;
     private Duration patience = Duration.ZERO;
     private final CommandSender commandSender =
             new CommandSender(route, 1, () -> machine.state().head(), () -> nanos(), Runnable::run);
@@ -215,19 +218,24 @@ final class CommandSenderTest {
         assertThat(put.join().decision().revision()).isEqualTo(2);
     }
 
-    @Test
-    void shouldWaitForASlowLeaderUpToAThirdOfALongDeadline() {
-        commandSender.submit(new Cause("a", "a", ""), new Command.Sync(), Duration.ofSeconds(60));
-        List<Long> seconds = new ArrayList<>();
+    /** An only voter that is slow stays unknown: nobody else could say that it leads. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldLengthenTheAttemptsOfOneWriteUpToALimit(boolean isKnown) {
+        isLeaderKnown = isKnown;
+        commandSender.submit(new Cause("a", "a", ""), new Command.Sync(), Duration.ofHours(1));
 
-        for (int attempt = 0; attempt < 6; attempt++) {
-            seconds.add(patience.toSeconds());
+        for (int attempt = 0; attempt < 20; attempt++) {
             now += patience.toNanos();
             sent.remove().answers().completeExceptionally(new IllegalStateException("unanswered"));
             commandSender.onTick();
         }
+        assertThat(patience).isEqualTo(CommandSender.RETRY_MAX);
 
-        assertThat(seconds).containsExactly(1L, 2L, 4L, 8L, 16L, 20L);
+        carryOut(sent.remove());
+        assertThat(sent).isEmpty();
+        commandSender.submit(new Cause("a", "a", ""), new Command.Sync(), Duration.ofHours(1));
+        assertThat(patience).as("the next write").isLessThanOrEqualTo(CommandSender.SLOW_ATTEMPT_MAX);
     }
 
     /** Many nodes that write at once make a leader slow: if they asked again every second it would never catch up. */
