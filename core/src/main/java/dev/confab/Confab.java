@@ -111,7 +111,7 @@ public final class Confab implements AutoCloseable {
      * Begins a new epoch on this stopped node, for a cluster that lost a majority of its voters for good: takes the most advanced
      * copy that it can reach and makes this node, when it is started next, the only voter. Voters of the epoch before that
      * come back step aside as soon as they hear of the new one, and follow. Do it on one node only: two recoveries are two
-     * histories, which are never merged. Blocks for the survey and some seconds more.
+     * histories, which are never merged. Blocks for the survey, about four election timeouts, and some seconds more.
      *
      * @return what is kept, and what may be lost
      * @throws IllegalStateException where a majority is there, where another node has more, or where it was not forced; nothing

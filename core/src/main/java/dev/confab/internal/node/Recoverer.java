@@ -8,6 +8,7 @@ import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.local.ClusterBinding;
 import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.NodeOptions;
+import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.replica.DiskCopy;
 import dev.confab.internal.state.Command;
@@ -116,8 +117,9 @@ public final class Recoverer {
 
     /** Voters that this directory does not know, of an epoch that was recovered before, answer through their leader. */
     private void requireNoLeader(Node node) {
+        Duration deadline = TimeoutScale.of(options.electionTimeout()).apply(SYNC_MAX);
         try {
-            node.write(options.node().name(), "", new Command.Sync(), SYNC_MAX).join();
+            node.write(options.node().name(), "", new Command.Sync(), deadline).join();
         } catch (CompletionException e) {
             return; // as it should be
         }
