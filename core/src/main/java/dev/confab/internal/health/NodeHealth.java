@@ -89,7 +89,7 @@ public final class NodeHealth implements Steppable {
     }
 
     /** Says that the view has not been live for a while; absent otherwise. */
-    public Optional<String> staleView() {
+    public Optional<String> staleViewProblem() {
         return staleView.text();
     }
 

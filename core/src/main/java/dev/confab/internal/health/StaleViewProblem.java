@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 final class StaleViewProblem {
 
     /** After a start or a pause of the process, the first confirmation takes some seconds. */
-    static final Duration PATIENCE = Duration.ofSeconds(10);
+    static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
 
     private static final String TEXT =
             "no leader has confirmed this node's view within liveWithin: reads may be outdated and writes"
@@ -26,7 +26,7 @@ final class StaleViewProblem {
         this.nanoTime = nanoTime;
     }
 
-    /** Call it whenever the view may have become stale or live. */
+    /** Call whenever the view may have become stale or live. */
     synchronized void onTick() {
         if (!wasStale) {
             sinceNanos = nanoTime.getAsLong();
@@ -35,8 +35,8 @@ final class StaleViewProblem {
     }
 
     synchronized Optional<String> text() {
-        onTick();
-        return wasStale && nanoTime.getAsLong() - sinceNanos >= PATIENCE.toNanos()
+        onTick(); // the view may have changed since the last tick
+        return wasStale && nanoTime.getAsLong() - sinceNanos >= GRACE_PERIOD.toNanos()
                 ? Optional.of(TEXT)
                 : Optional.empty();
     }

@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param directory where its files are; must exist and be this node's alone
  * @param isForced whether what is acknowledged is forced to the disk before; otherwise it survives the process only
  * @param disks opens that directory
- * @param electionTimeout how long a voter waits for its leader before it calls an election
+ * @param electionTimeout how long a voter waits for its leader before it calls an election; also sets the {@link TimeoutScale}
  * @param heartbeatInterval how often a leader is heard when nothing happens; well below the election timeout
  */
 public record LedgerOptions(

@@ -139,14 +139,11 @@ public final class PositionExchange {
 
     private CompletableFuture<Word> ask(RaftMemberContext member) {
         VoterId peer = VoterId.of(member.getMember().memberId());
+        Duration timeout = TimeoutScale.of(context.getElectionTimeout()).apply(DEADLINE);
         return addresses
                 .apply(peer.node())
                 .map(address -> transport
-                        .request(
-                                address,
-                                SUBJECT,
-                                question(peer),
-                                TimeoutScale.of(context.getElectionTimeout()).apply(DEADLINE))
+                        .request(address, SUBJECT, question(peer), timeout)
                         .thenApply(Word::decode))
                 .orElseGet(() -> CompletableFuture.failedFuture(
                         new IllegalStateException("the address of voter " + peer + " is not known yet")));

@@ -27,7 +27,7 @@ public final class Proposer {
     /** How many proposals may wait. */
     static final int WAITING_MAX = 4_096;
 
-    /** How long the engine may take with one entry, before the {@link TimeoutScale}. */
+    /** How long the engine may take with one entry, at the default election timeout. */
     static final Duration ENTRY_MAX = Duration.ofSeconds(2);
 
     private final long origin;

@@ -3,18 +3,18 @@ package dev.confab.internal.raft;
 import java.time.Duration;
 
 /**
- * Stretches the timeouts of calls that wait for a voter's disk. They are chosen for the default election timeout; a longer one says that
- * disks or links are slower, and a call that always times out stops all writes. Immutable.
+ * Scales the timeouts of calls that wait for a voter's disk with the election timeout. A fixed timeout shorter than an fsync would stop
+ * all writes. Immutable.
  */
 public final class TimeoutScale {
 
     /** Leaves timeouts as they are. */
     public static final TimeoutScale NONE = new TimeoutScale(1);
 
-    private static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration BASE_ELECTION_TIMEOUT = Duration.ofMillis(500);
 
-    /** Reached at an election timeout of 30 s: a lost request must be repeated at some time. */
-    private static final double FACTOR_MAX = 60;
+    /** Limits the wait before a lost request is retried. */
+    private static final Duration ELECTION_TIMEOUT_MAX = Duration.ofSeconds(30);
 
     private final double factor;
 
@@ -22,11 +22,10 @@ public final class TimeoutScale {
         this.factor = factor;
     }
 
-    /** In proportion to that election timeout; one below the default shortens nothing. */
+    /** Returns the scale for that election timeout; it never shortens a timeout. */
     public static TimeoutScale of(Duration electionTimeout) {
-        double seconds = electionTimeout.getSeconds() + electionTimeout.getNano() / 1e9; // toMillis may overflow
-        return new TimeoutScale(
-                Math.max(1, Math.min(seconds * 1000 / DEFAULT_ELECTION_TIMEOUT.toMillis(), FACTOR_MAX)));
+        Duration capped = electionTimeout.compareTo(ELECTION_TIMEOUT_MAX) < 0 ? electionTimeout : ELECTION_TIMEOUT_MAX;
+        return new TimeoutScale(Math.max(1, (double) capped.toMillis() / BASE_ELECTION_TIMEOUT.toMillis()));
     }
 
     public Duration apply(Duration timeout) {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /** When a stale view becomes a problem, in virtual time. */
 final class StaleViewProblemTest {
 
-    private static final long PATIENCE = StaleViewProblem.PATIENCE.toNanos();
+    private static final long GRACE_PERIOD = StaleViewProblem.GRACE_PERIOD.toNanos();
 
     private boolean isStale;
     private long now = -5;
@@ -15,7 +15,7 @@ final class StaleViewProblemTest {
 
     @Test
     void shouldReportAViewThatStaysStaleUntilItIsLive() {
-        stay(true, PATIENCE - 1);
+        stay(true, GRACE_PERIOD - 1);
         assertThat(problem.text()).isEmpty();
 
         now++;
@@ -27,16 +27,16 @@ final class StaleViewProblemTest {
 
     @Test
     void shouldNotAddUpSeparateOutages() {
-        stay(true, PATIENCE - 1);
+        stay(true, GRACE_PERIOD - 1);
         stay(false, 1);
-        stay(true, PATIENCE - 1);
+        stay(true, GRACE_PERIOD - 1);
 
         assertThat(problem.text()).isEmpty();
     }
 
     @Test
     void shouldNotCountAPauseOfTheProcess() {
-        stay(false, 10 * PATIENCE);
+        stay(false, 10 * GRACE_PERIOD);
 
         isStale = true;
 

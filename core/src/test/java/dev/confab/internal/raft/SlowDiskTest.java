@@ -48,6 +48,8 @@ final class SlowDiskTest {
             // given
             group.raiseElectionTimeout(Duration.ofSeconds(8));
             group.startAll();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> group.leader().isPresent()); // may take an election timeout or two
             scenario.settle();
             VoterGroup.Running leader = group.at(scenario.leader());
             group.names.forEach(name -> group.disk(name).delayForces(Proposer.ENTRY_MAX.plusMillis(500)));

@@ -60,7 +60,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftMessages extends EngineProtocol {
 
-    /** The voters' small talk: a lost one is soon repeated. */
+    /** For requests that are soon repeated if lost. Scaled by {@link TimeoutScale}, as is {@link #LONG}. */
     private static final Duration SHORT = Duration.ofSeconds(2);
 
     /** For voter changes, snapshot chunks and vote requests. A vote takes four forces, and one that times out can cost a term. */
