@@ -251,8 +251,8 @@ public final class ConfabOptions {
 
         /**
          * How long a voter waits for its leader before it calls an election, at least 200 ms. Each failed election doubles the wait, up to
-         * eight times this value, until the next commit. From 500 ms to 30 s, the timeouts of votes and replication grow in proportion.
-         * Default: 500 ms.
+         * eight times this value, until the next commit. From 500 ms to 30 s, the timeouts of votes, replication and voter changes grow
+         * in proportion. Default: 500 ms.
          */
         public Builder electionTimeout(Duration timeout) {
             if (timeout.compareTo(Duration.ofMillis(200)) < 0) {

@@ -6,6 +6,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.history.HistoryOptions;
 import dev.confab.internal.gossip.membership.NodeMetadata;
 import dev.confab.internal.gossip.membership.Seed;
+import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.replica.Bundle;
 import dev.confab.internal.state.Limits;
 import java.nio.file.Path;
@@ -50,5 +51,10 @@ public record NodeOptions(
 
     public NodeOptions {
         seeds = List.copyOf(seeds);
+    }
+
+    /** For calls that wait for the disk of a voter. */
+    public TimeoutScale timeoutScale() {
+        return TimeoutScale.of(electionTimeout);
     }
 }

@@ -8,7 +8,6 @@ import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.local.ClusterBinding;
 import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.NodeOptions;
-import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.replica.DiskCopy;
 import dev.confab.internal.state.Command;
@@ -117,7 +116,7 @@ public final class Recoverer {
 
     /** Voters that this directory does not know, of an epoch that was recovered before, answer through their leader. */
     private void requireNoLeader(Node node) {
-        Duration deadline = TimeoutScale.of(options.electionTimeout()).apply(SYNC_MAX);
+        Duration deadline = options.timeoutScale().apply(SYNC_MAX);
         try {
             node.write(options.node().name(), "", new Command.Sync(), deadline).join();
         } catch (CompletionException e) {

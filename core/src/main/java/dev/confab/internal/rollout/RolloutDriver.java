@@ -8,7 +8,6 @@ import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.raft.Ledger;
-import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.state.Cause;
@@ -176,7 +175,7 @@ public final class RolloutDriver implements Steppable {
                         context.threads().loop());
         SerialExecutor.Timer timeout = context.threads()
                 .later(
-                        TimeoutScale.of(context.options().electionTimeout()).apply(PROPOSAL_MAX),
+                        context.options().timeoutScale().apply(PROPOSAL_MAX),
                         () -> done.completeExceptionally(new TimeoutException("the ledger did not answer")));
         return done.whenCompleteAsync(
                 (nothing, failure) -> timeout.cancel(), context.threads().loop());

@@ -1,12 +1,13 @@
 package dev.confab.internal.voters;
 
+import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -17,15 +18,20 @@ final class PendingVoterChanges {
     /** How many may wait. */
     static final int REQUESTS_MAX = 64;
 
-    private static final long REQUEST_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+    private static final Duration REQUEST_MAX = Duration.ofSeconds(30);
 
     private final List<Request> requests = new ArrayList<>();
+    private final long requestNanosMax;
 
     private record Request(VoterChangeRequest.Kind kind, VoterId id, long untilNanos, CompletableFuture<Void> done) {
 
         boolean isGranted(Voters voters) {
             return voters.isConfirmed() && voters.isVoting(id) == (kind == VoterChangeRequest.Kind.PROMOTE);
         }
+    }
+
+    PendingVoterChanges(TimeoutScale scale) {
+        this.requestNanosMax = scale.apply(REQUEST_MAX).toNanos();
     }
 
     /** @return a future that fails with an exception that says why it cannot be */
@@ -35,7 +41,7 @@ final class PendingVoterChanges {
                     new IllegalStateException(REQUESTS_MAX + " voter changes are waiting already"));
         }
         CompletableFuture<Void> done = new CompletableFuture<>();
-        requests.add(new Request(kind, id, nowNanos + REQUEST_NANOS_MAX, done));
+        requests.add(new Request(kind, id, nowNanos + requestNanosMax, done));
         return done;
     }
 

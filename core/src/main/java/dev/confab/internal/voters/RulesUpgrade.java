@@ -87,7 +87,11 @@ public final class RulesUpgrade {
                 .writeString(author)
                 .toBytes();
         return context.transport()
-                .request(address, SUBJECT, question, ANSWER_MAX)
+                .request(
+                        address,
+                        SUBJECT,
+                        question,
+                        context.options().timeoutScale().apply(ANSWER_MAX))
                 .<Void>thenApply(done -> null)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(translated(failure, leader)));
     }

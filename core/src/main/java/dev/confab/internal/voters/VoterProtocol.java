@@ -14,6 +14,7 @@ import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.raft.Ledger;
+import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.raft.VotersCodec;
@@ -54,6 +55,7 @@ public final class VoterProtocol implements Steppable {
     private final LeaderRoute route;
     private final PeerProgress peerProgress;
     private final Executor loop;
+    private final TimeoutScale scale;
     private final LongSupplier nanoTime;
     private final PeerAvailability peerAvailability;
     private final VoterReconciler voterReconciler;
@@ -72,6 +74,7 @@ public final class VoterProtocol implements Steppable {
         this.route = context.route();
         this.peerProgress = context.peerProgress();
         this.loop = context.threads().loop();
+        this.scale = context.options().timeoutScale();
         this.nanoTime = nanoTime;
         this.lastTidyNanos = nanoTime.getAsLong();
         this.peerAvailability = new PeerAvailability(
@@ -86,7 +89,8 @@ public final class VoterProtocol implements Steppable {
                 this::others,
                 inRollouts,
                 this::invite,
-                loop);
+                loop,
+                scale);
         this.voterLookup = new VoterLookup(voterLifecycle.self(), this::peers, this::askVoters, voterLifecycle, loop);
         transport.onStateChange(this::onConnection);
         transport.onRequest(VOTERS, (from, payload) -> onLoop(this::tellVoters));
@@ -182,7 +186,7 @@ public final class VoterProtocol implements Steppable {
 
     /** As {@link #ask(VoterChangeRequest, Duration)}, for as long as the leader takes. */
     CompletableFuture<Void> ask(VoterChangeRequest request) {
-        return ask(request, LONG);
+        return ask(request, scale.apply(LONG));
     }
 
     /** The leader is connected with whomever it pushes commits to, often before it was heard of. */

@@ -4,6 +4,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.raft.NotLeaderException;
+import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.raft.VoterChange;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class VoterReconciler {
 
-    /** How long one step may take to be confirmed. */
+    /** How long one step may take to be confirmed. Scaled, except for a handover, during which the leader takes no writes. */
     static final Duration STEP_MAX = Duration.ofSeconds(10);
 
     private static final Logger log = LoggerFactory.getLogger(VoterReconciler.class);
@@ -45,7 +46,8 @@ final class VoterReconciler {
     private final Supplier<Set<PeerId>> inRollouts;
     private final BiFunction<VoterId, Voters, CompletableFuture<Optional<String>>> invite;
     private final Executor loop;
-    private final PendingVoterChanges waiting = new PendingVoterChanges();
+    private final PendingVoterChanges waiting;
+    private final Duration stepMax;
     private final CandidateBackoff candidateBackoff = new CandidateBackoff();
     private final CatchUpTimer catchUpTimer = new CatchUpTimer();
     private final StableVotersTimer unchanged = new StableVotersTimer();
@@ -69,7 +71,8 @@ final class VoterReconciler {
             Supplier<List<PeerAvailability.Sight>> sights,
             Supplier<Set<PeerId>> inRollouts,
             BiFunction<VoterId, Voters, CompletableFuture<Optional<String>>> invite,
-            Executor loop) {
+            Executor loop,
+            TimeoutScale scale) {
         this.self = self;
         this.zone = zone;
         this.policy = policy;
@@ -77,6 +80,8 @@ final class VoterReconciler {
         this.inRollouts = inRollouts;
         this.invite = invite;
         this.loop = loop;
+        this.waiting = new PendingVoterChanges(scale);
+        this.stepMax = scale.apply(STEP_MAX);
     }
 
     void onTick(Ledger ledger, long nowNanos) {
@@ -170,7 +175,7 @@ final class VoterReconciler {
         }
         id.ifPresent(known -> candidateBackoff.pass(known, nowNanos));
         return id.<CompletableFuture<Void>>map(known ->
-                        ledger.change(new VoterChange.Remove(known), STEP_MAX).thenAccept(now -> {}))
+                        ledger.change(new VoterChange.Remove(known), stepMax).thenAccept(now -> {}))
                 .orElseGet(() -> refused("node " + node + " is no voter; the voters are " + voters.voting()));
     }
 
@@ -275,8 +280,8 @@ final class VoterReconciler {
         step = change instanceof VoterChange.Add
                 ? invited(change.id(), voters, nowNanos)
                         .thenCompose(isComing ->
-                                isComing ? ledger.change(change, STEP_MAX) : CompletableFuture.completedFuture(voters))
-                : ledger.change(change, STEP_MAX);
+                                isComing ? ledger.change(change, stepMax) : CompletableFuture.completedFuture(voters))
+                : ledger.change(change, stepMax);
         step.whenComplete((now, failure) -> {
             if (failure != null) {
                 log.info("[{}] {} failed: {}; the leader tries again", self.node(), change, failure.getMessage());

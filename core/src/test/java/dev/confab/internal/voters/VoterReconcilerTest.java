@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.raft.FakeLedger;
+import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.raft.VoterChange;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
@@ -43,7 +44,8 @@ final class VoterReconcilerTest {
                 invited.add(id);
                 return answers.apply(id);
             },
-            Runnable::run);
+            Runnable::run,
+            TimeoutScale.NONE);
     private long nowNanos;
 
     private static PeerAvailability.Sight sight(String name, Duration absence) {
