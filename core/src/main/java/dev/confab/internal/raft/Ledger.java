@@ -23,8 +23,8 @@ public interface Ledger extends AutoCloseable {
      *
      * @param items the count of items, then each as {@code RequestCodec} writes it, at most {@link #BATCH_BYTES_MAX} bytes
      * @return a future of one answer per item, in order. It fails with {@link NotLeaderException} if the batch was surely not
-     *     taken, and with any other exception if it may or may not be committed. It completes on a thread of the engine: hand
-     *     off before doing anything that may block.
+     *     taken, and with any other exception if it may or may not be committed, also if the engine does not answer in time. It
+     *     completes on a thread of the engine: hand off before doing anything that may block.
      */
     CompletableFuture<List<Answer>> propose(byte[] items);
 

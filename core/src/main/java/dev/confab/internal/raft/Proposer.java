@@ -27,8 +27,11 @@ public final class Proposer {
     /** How many proposals may wait. */
     static final int WAITING_MAX = 4_096;
 
-    /** How long the engine may take with one entry, at the default election timeout. */
+    /** How long the engine may take with one entry before another proposal ends the wait, at the default election timeout. */
     static final Duration ENTRY_MAX = Duration.ofSeconds(2);
+
+    /** The same if no other proposal comes. Longer, because a recovery starts over if one of its many entries fails. */
+    static final Duration LONE_ENTRY_MAX = Duration.ofSeconds(10);
 
     private final long origin;
     private final Clock clock;
@@ -36,6 +39,7 @@ public final class Proposer {
     private final Function<byte[], CompletableFuture<Void>> append;
     private final Runnable onStuck;
     private final Duration entryMax;
+    private final Duration loneEntryMax;
     private final Deque<Proposal> waiting = new ArrayDeque<>();
     private @Nullable UnderWay underWay;
     private long lastNumber;
@@ -68,6 +72,7 @@ public final class Proposer {
         this.append = append;
         this.onStuck = onStuck;
         this.entryMax = scale.apply(ENTRY_MAX);
+        this.loneEntryMax = scale.apply(LONE_ENTRY_MAX);
     }
 
     CompletableFuture<List<Answer>> propose(byte[] items) {
@@ -81,9 +86,16 @@ public final class Proposer {
             }
             waiting.add(proposal);
         }
-        giveUpIfStuck();
+        giveUpAfter(entryMax);
         sendNext();
         return proposal.answers();
+    }
+
+    /** Call about once per heartbeat: before the founding, no other proposal comes that would end a stuck one. */
+    void onTick() {
+        if (giveUpAfter(loneEntryMax)) {
+            sendNext();
+        }
     }
 
     /** Answers what this ledger proposed; called when an entry of whatever origin is applied. */
@@ -116,17 +128,19 @@ public final class Proposer {
         left.forEach(proposal -> proposal.answers().completeExceptionally(new IllegalStateException(why)));
     }
 
-    private void giveUpIfStuck() {
+    /** Returns whether it gave up an entry. */
+    private boolean giveUpAfter(Duration timeout) {
         UnderWay stuck;
         synchronized (this) {
             stuck = underWay;
-            if (stuck == null || nanoTime.getAsLong() - stuck.sentNanos() <= entryMax.toNanos()) {
-                return;
+            if (stuck == null || nanoTime.getAsLong() - stuck.sentNanos() <= timeout.toNanos()) {
+                return false;
             }
             underWay = null;
         }
         onStuck.run();
-        fail(stuck, new IllegalStateException("the engine did not answer within " + entryMax));
+        fail(stuck, new IllegalStateException("the engine did not answer within " + timeout));
+        return true;
     }
 
     private void sendNext() {

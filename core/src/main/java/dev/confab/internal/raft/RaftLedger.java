@@ -337,6 +337,7 @@ public final class RaftLedger implements Ledger {
                 voters.look();
             }
             lookWhoLeads();
+            proposer.onTick();
         }
 
         @Override

@@ -83,6 +83,24 @@ final class ProposerTest {
     }
 
     @Test
+    void shouldGiveUpAnUnansweredEntryIfNoOtherProposalComes() {
+        CompletableFuture<List<Answer>> lost = propose(1);
+        CompletableFuture<List<Answer>> behind = propose(1);
+        handed.remove();
+
+        now += Proposer.LONE_ENTRY_MAX.toNanos();
+        proposer.onTick();
+        assertThat(lost).isNotDone();
+
+        now++;
+        proposer.onTick();
+        assertThat(lost).isCompletedExceptionally();
+        assertThat(stuck).isEqualTo(1);
+        finish(handed.remove());
+        assertThat(behind).isCompleted();
+    }
+
+    @Test
     void shouldRefuseMoreThanMayWait() {
         for (int i = 0; i <= Proposer.WAITING_MAX; i++) {
             propose(1);
