@@ -43,6 +43,13 @@ public final class SmallDisk implements AutoCloseable {
         }
     }
 
+    /** Leaves about that many bytes. */
+    public void fillBut(int bytes) throws IOException {
+        Path spare = Files.write(place.resolve("spare"), new byte[bytes]);
+        fill();
+        Files.delete(spare);
+    }
+
     public void free() throws IOException {
         Files.delete(place.resolve(FILLER));
     }

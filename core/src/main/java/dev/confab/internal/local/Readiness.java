@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +19,7 @@ public final class Readiness {
     private final String node;
     private final CompletableFuture<Void> first = new CompletableFuture<>();
     private final PeerRejections peerRejections;
-    private volatile String waitingFor = "the first state of the cluster";
+    private volatile Supplier<String> waitingFor = () -> "the first state of the cluster";
     private volatile @Nullable String failure;
 
     public Readiness(String node, PeerRejections peerRejections) {
@@ -27,6 +28,11 @@ public final class Readiness {
     }
 
     public void waitsFor(String what) {
+        waitsFor(() -> what);
+    }
+
+    /** @param what asked whenever the text is needed, on any thread */
+    public void waitsFor(Supplier<String> what) {
         waitingFor = what;
     }
 
@@ -79,7 +85,7 @@ public final class Readiness {
 
     /** What a node that is not ready waits for, and who turns it away. */
     public String waiting() {
-        String waits = waitingFor; // may name the refusal already
+        String waits = waitingFor.get(); // may name the refusal already
         return peerRejections
                 .standing()
                 .filter(refusal -> !waits.contains(refusal))

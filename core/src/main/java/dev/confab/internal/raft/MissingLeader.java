@@ -42,8 +42,8 @@ public final class MissingLeader {
         } else if (!isTold && now - sinceNanos >= PATIENCE.toNanos()) {
             isTold = true;
             log.warn(
-                    "[{}] has had no leader for {} s: writes fail, reads go on. A majority of the voters {} must be up and"
-                            + " reach each other",
+                    "[{}] has had no leader for {} s: writes fail, reads go on. A majority of the voters {} must be up,"
+                            + " reach each other and be able to write to their disks",
                     context.getName(),
                     PATIENCE.toSeconds(),
                     voters());

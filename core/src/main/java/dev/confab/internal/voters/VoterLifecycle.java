@@ -104,6 +104,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
     /** Others hear of it when it is on disk, and not before. */
     private void keep(FoundingRecord record, Runnable then) {
         Runnable settle = () -> {
+            context.readiness().waitsFor("the first state from " + record);
             context.gossip().settle(record);
             then.run();
         };
@@ -111,12 +112,12 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         if (directory == null || directory.identity().record().isPresent()) {
             settle.run();
         } else {
+            context.readiness().waitsFor(() -> StartObstacle.ofDisk(directory.failure()));
             directory.change(identity -> identity.withFounding(record), context.threads(), settle);
         }
     }
 
     private void follow(FoundingRecord record) {
-        context.readiness().waitsFor("the first state from " + record);
         log.info("[{}] joined the cluster that {} founded; it does not vote", self().node(), record);
         sayIfEmptied(record);
         resume(record);
@@ -183,7 +184,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
             return;
         }
         List<VoterId> founders = VoterId.founders(record);
-        context.readiness().waitsFor("a leader among " + founders + "; a majority of them must be up and reachable");
+        context.readiness().waitsFor(() -> StartObstacle.ofVoter(ledger(), diskFailure()));
         own.open(founders, record, voters -> {
             onVoters(voters);
             leaveIfAnothers(voters);
