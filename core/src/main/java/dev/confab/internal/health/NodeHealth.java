@@ -31,6 +31,8 @@ public final class NodeHealth implements Steppable {
     private final SeedContacts contacts;
     private final StartupRefresh startupRefresh;
     private final StaleViewProblem staleView = new StaleViewProblem(this::isServingStale, System::nanoTime);
+    private final ClusterProblem clusterProblem =
+            new ClusterProblem(staleView::text, this::silentSeeds, this::waitsFor, System::nanoTime);
 
     public NodeHealth(
             NodeOptions options,
@@ -88,9 +90,9 @@ public final class NodeHealth implements Steppable {
         return contacts.problem(gossip.members().values());
     }
 
-    /** Says that the view has not been live for a while; absent otherwise. */
-    public Optional<String> staleViewProblem() {
-        return staleView.text();
+    /** What is wrong between this node and its cluster, {@link #silentSeeds} included; absent while nothing is. */
+    public Optional<String> clusterProblem() {
+        return clusterProblem.text();
     }
 
     /** How this node stands to its cluster. */
@@ -141,6 +143,12 @@ public final class NodeHealth implements Steppable {
 
     private boolean isServingStale() {
         return readiness.isReady() && !isLive() && connection() != Connection.CLOSED;
+    }
+
+    private Optional<String> waitsFor() {
+        return readiness.isReady() || connection() == Connection.CLOSED
+                ? Optional.empty()
+                : Optional.of(readiness.waiting());
     }
 
     /** By what it heard since its start, or by who founded the cluster. */

@@ -372,8 +372,7 @@ public final class Node implements AutoCloseable {
                 .or(voterLifecycle::missingVote)
                 .or(local::failure)
                 .or(threads::blocked)
-                .or(rollouts::problem)
-                .or(nodeHealth::silentSeeds);
+                .or(rollouts::problem);
     }
 
     /** Blocks until there is a configuration to serve; see {@code Confab.awaitReady}. */

@@ -27,7 +27,7 @@ final class Problems {
         found.addStart();
         found.addVoters();
         found.addConnection();
-        node.failure().ifPresent(text -> found.add(text, ""));
+        node.failure().or(node.nodeHealth()::silentSeeds).ifPresent(text -> found.add(text, ""));
         found.addRejectedValues();
         return List.copyOf(found.problems);
     }
