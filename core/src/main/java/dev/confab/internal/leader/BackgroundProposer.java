@@ -25,7 +25,7 @@ public final class BackgroundProposer {
     /** How long it waits where a proposal did not lead to a commit; each is an entry of the log. */
     static final Duration PAUSE = Duration.ofMillis(200);
 
-    /** How long the ledger may take to answer. It gives up what is stuck sooner if another proposal comes. */
+    /** How long to wait for an answer before proposing again; the new proposal makes the ledger give up the stuck entry. */
     static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private final Replica replica;

@@ -27,11 +27,14 @@ public final class Proposer {
     /** How many proposals may wait. */
     static final int WAITING_MAX = 4_096;
 
-    /** How long the engine may take with one entry before another proposal ends the wait, at the default election timeout. */
+    /** A new proposal gives up an entry that has been unanswered for this long, at the default election timeout. */
     static final Duration ENTRY_MAX = Duration.ofSeconds(2);
 
-    /** The same if no other proposal comes. Longer, because a recovery starts over if one of its many entries fails. */
-    static final Duration LONE_ENTRY_MAX = Duration.ofSeconds(10);
+    /**
+     * {@link #onTick} gives up an entry that has been unanswered for this long. The timeout doubles each time: a recovery starts over if
+     * one of its entries fails, and would never end on a disk that is slower than a fixed timeout.
+     */
+    static final Duration IDLE_ENTRY_MAX = Duration.ofSeconds(10);
 
     private final long origin;
     private final Clock clock;
@@ -39,10 +42,10 @@ public final class Proposer {
     private final Function<byte[], CompletableFuture<Void>> append;
     private final Runnable onStuck;
     private final Duration entryMax;
-    private final Duration loneEntryMax;
     private final Deque<Proposal> waiting = new ArrayDeque<>();
     private @Nullable UnderWay underWay;
     private long lastNumber;
+    private volatile Duration idleEntryMax;
 
     /** What one batch asks for; {@code body} is its items without their count. */
     private record Proposal(int count, byte[] body, CompletableFuture<List<Answer>> answers) {}
@@ -72,7 +75,7 @@ public final class Proposer {
         this.append = append;
         this.onStuck = onStuck;
         this.entryMax = scale.apply(ENTRY_MAX);
-        this.loneEntryMax = scale.apply(LONE_ENTRY_MAX);
+        this.idleEntryMax = scale.apply(IDLE_ENTRY_MAX);
     }
 
     CompletableFuture<List<Answer>> propose(byte[] items) {
@@ -86,16 +89,24 @@ public final class Proposer {
             }
             waiting.add(proposal);
         }
-        giveUpAfter(entryMax);
+        giveUpIfOlderThan(entryMax);
         sendNext();
         return proposal.answers();
     }
 
-    /** Call about once per heartbeat: before the founding, no other proposal comes that would end a stuck one. */
-    void onTick() {
-        if (giveUpAfter(loneEntryMax)) {
-            sendNext();
+    /**
+     * Gives up a stuck entry if no new proposal does, as during the founding. Call it about once per heartbeat, from one thread.
+     *
+     * @return whether it gave one up
+     */
+    boolean onTick() {
+        Duration timeout = idleEntryMax;
+        if (!giveUpIfOlderThan(timeout)) {
+            return false;
         }
+        idleEntryMax = timeout.multipliedBy(2);
+        sendNext();
+        return true;
     }
 
     /** Answers what this ledger proposed; called when an entry of whatever origin is applied. */
@@ -129,7 +140,7 @@ public final class Proposer {
     }
 
     /** Returns whether it gave up an entry. */
-    private boolean giveUpAfter(Duration timeout) {
+    private boolean giveUpIfOlderThan(Duration timeout) {
         UnderWay stuck;
         synchronized (this) {
             stuck = underWay;

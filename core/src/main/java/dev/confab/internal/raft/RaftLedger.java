@@ -337,7 +337,9 @@ public final class RaftLedger implements Ledger {
                 voters.look();
             }
             lookWhoLeads();
-            proposer.onTick();
+            if (proposer.onTick()) {
+                log.warn("[{}] gave up waiting for an entry of its log; check the disks of the voters", self);
+            }
         }
 
         @Override

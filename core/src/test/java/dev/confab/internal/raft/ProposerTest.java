@@ -88,7 +88,7 @@ final class ProposerTest {
         CompletableFuture<List<Answer>> behind = propose(1);
         handed.remove();
 
-        now += Proposer.LONE_ENTRY_MAX.toNanos();
+        now += Proposer.IDLE_ENTRY_MAX.toNanos();
         proposer.onTick();
         assertThat(lost).isNotDone();
 
@@ -98,6 +98,20 @@ final class ProposerTest {
         assertThat(stuck).isEqualTo(1);
         finish(handed.remove());
         assertThat(behind).isCompleted();
+    }
+
+    @Test
+    void shouldWaitTwiceAsLongAfterItGaveUpAnEntry() {
+        propose(1);
+        now += Proposer.IDLE_ENTRY_MAX.toNanos() + 1;
+        assertThat(proposer.onTick()).isTrue();
+
+        propose(1);
+        now += 2 * Proposer.IDLE_ENTRY_MAX.toNanos();
+        assertThat(proposer.onTick()).isFalse();
+
+        now++;
+        assertThat(proposer.onTick()).isTrue();
     }
 
     @Test

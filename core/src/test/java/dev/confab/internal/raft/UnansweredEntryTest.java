@@ -34,13 +34,13 @@ final class UnansweredEntryTest {
             await().until(ledger::isLeader);
 
             assertThat(ledger.propose(LedgerFixtures.batch(LedgerFixtures.found())))
-                    .failsWithin(Proposer.LONE_ENTRY_MAX.multipliedBy(2))
+                    .failsWithin(Proposer.IDLE_ENTRY_MAX.multipliedBy(2))
                     .withThrowableOfType(ExecutionException.class)
                     .withMessageContaining("did not answer");
             released.complete(null);
 
             assertThat(ledger.propose(LedgerFixtures.batch(LedgerFixtures.found())))
-                    .succeedsWithin(Proposer.LONE_ENTRY_MAX);
+                    .succeedsWithin(Proposer.IDLE_ENTRY_MAX);
         } finally {
             released.complete(null);
         }
