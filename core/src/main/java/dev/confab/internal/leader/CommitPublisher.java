@@ -14,24 +14,14 @@ import dev.confab.internal.raft.RejectedRequest;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.replica.ApplyResult;
 import dev.confab.internal.replica.Replica;
-import dev.confab.internal.state.Cause;
-import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Commit;
-import dev.confab.internal.state.Limits;
-import dev.confab.internal.state.Request;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.CommitCodec;
-import dev.confab.internal.write.BatchFactory;
-import dev.confab.model.RequestId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Random;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +40,6 @@ public final class CommitPublisher implements LedgerListener {
     private final Consumer<RejectedRequest> onRefused;
     private final Runnable onSnapshot;
     private volatile @Nullable Ledger ledger;
-    private @Nullable CompletableFuture<?> founding;
     private long epoch;
     private volatile boolean hasForeignLedger;
 
@@ -87,35 +76,9 @@ public final class CommitPublisher implements LedgerListener {
         epoch = epochOfVoters;
     }
 
-    /**
-     * The first commit of a cluster gives it its identity, the first of a recovered one its epoch; whoever leads without it
-     * proposes it, to its own ledger: behind the application's writes it would wait for them, and they for it. A recovered
-     * node that has lost its copy waits for a peer that has one.
-     *
-     * @param rules asked if there is a cluster to found: by which version of the rules it begins
-     */
-    public void foundIfNew(String author, Limits limits, IntSupplier rules, Random random) {
-        State known = replica.state();
-        boolean isFounded = known.settings().isFounded();
-        Ledger own = ledger;
-        if (own != null && isFounding() && own.isLeader() && (founding == null || founding.isDone())) {
-            Epoch next = new Epoch(isFounded ? epoch : 1, random.nextLong());
-            Command first = isFounded
-                    ? new Command.Recover(known, next)
-                    : new Command.Found(new UUID(random.nextLong(), random.nextLong()), next, limits, rules.getAsInt());
-            String reason = isFounded ? "recovered after " + known.head() : "the cluster is founded";
-            RequestId id = new RequestId(random.nextLong(), 1);
-            founding = proposeAll(
-                    own,
-                    BatchFactory.inParts(new Request(id, Epoch.NONE, 0, new Cause(author, author, reason), first)));
-        }
-    }
-
-    /** Whether the first commit of the cluster, or of its epoch, is still to come, from this node if it leads. */
-    boolean isFounding() {
-        State known = replica.state();
-        return ledger != null
-                && (known.settings().isFounded() ? known.head().epoch().counter() < epoch : epoch == 1);
+    /** The epoch that was given with the ledger. */
+    long epochOfVoters() {
+        return epoch;
     }
 
     /**
@@ -143,15 +106,6 @@ public final class CommitPublisher implements LedgerListener {
         if (!hasForeignLedger) {
             confirmedHead().ifPresent(word -> gossip.confirmed(word.head(), word.asOfNanos()));
         }
-    }
-
-    /** One that fails ends the row; the next try begins anew. */
-    private static CompletableFuture<?> proposeAll(Ledger ledger, List<byte[]> batches) {
-        CompletableFuture<?> last = CompletableFuture.completedFuture(null);
-        for (byte[] batch : batches) {
-            last = last.thenCompose(done -> ledger.propose(batch));
-        }
-        return last;
     }
 
     @Override

@@ -12,23 +12,20 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderTasks implements Steppable {
 
     private final CommitPublisher commitPublisher;
-    private final Runnable found;
+    private final FirstCommitProposer firstCommit;
     private final TickProposer tickProposer;
     private final Compactor compactor;
     private final Supplier<@Nullable Ledger> ledger;
 
-    /**
-     * @param found proposes the first commit if there is none, see {@link CommitPublisher#foundIfNew}
-     * @param ledger null on a node that has none
-     */
+    /** @param ledger null on a node that has none */
     public LeaderTasks(
             CommitPublisher commitPublisher,
-            Runnable found,
+            FirstCommitProposer firstCommit,
             TickProposer tickProposer,
             Compactor compactor,
             Supplier<@Nullable Ledger> ledger) {
         this.commitPublisher = commitPublisher;
-        this.found = found;
+        this.firstCommit = firstCommit;
         this.tickProposer = tickProposer;
         this.compactor = compactor;
         this.ledger = ledger;
@@ -37,8 +34,8 @@ public final class LeaderTasks implements Steppable {
     @Override
     public void onTick() {
         commitPublisher.confirm();
-        found.run();
         Ledger own = own();
+        firstCommit.onTick(own, commitPublisher.epochOfVoters());
         tickProposer.onTick(own);
         compactor.onTick(own);
     }
@@ -46,7 +43,10 @@ public final class LeaderTasks implements Steppable {
     /** A history that is past its bounds has time until the next step, whatever that is for. */
     @Override
     public long nanosUntilDue() {
-        return commitPublisher.isFounding() ? 0 : tickProposer.nanosUntilDue(own());
+        Ledger own = own();
+        return own != null && firstCommit.isMissing(commitPublisher.epochOfVoters())
+                ? 0
+                : tickProposer.nanosUntilDue(own);
     }
 
     private @Nullable Ledger own() {

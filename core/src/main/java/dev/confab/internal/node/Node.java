@@ -17,6 +17,7 @@ import dev.confab.internal.history.History;
 import dev.confab.internal.leader.BackgroundProposer;
 import dev.confab.internal.leader.CommitPublisher;
 import dev.confab.internal.leader.Compactor;
+import dev.confab.internal.leader.FirstCommitProposer;
 import dev.confab.internal.leader.LeaderTasks;
 import dev.confab.internal.leader.TickProposer;
 import dev.confab.internal.local.DataDirectory;
@@ -193,7 +194,7 @@ public final class Node implements AutoCloseable {
                 local.history()::overdue, new BackgroundProposer(replica, System::nanoTime, random.nextLong()));
         LeaderTasks duties = new LeaderTasks(
                 commitPublisher,
-                () -> commitPublisher.foundIfNew(name.name(), options.limits(), voterProtocol::commonRules, random),
+                new FirstCommitProposer(replica, options.limits(), voterProtocol::commonRules, random),
                 tickProposer,
                 compactor,
                 voterLifecycle::ledger);
@@ -364,7 +365,10 @@ public final class Node implements AutoCloseable {
         return readiness.waiting();
     }
 
-    /** What went wrong for good, who turns this node away, or what is wrong with the disk; absent on a healthy node. */
+    /**
+     * A problem of this node itself: a permanent failure, a rejection by peers, a missing vote, its disk, a blocked callback or a rollout.
+     * For problems with the cluster see {@link NodeHealth#clusterProblem}.
+     */
     public Optional<String> failure() {
         return readiness
                 .failure()
