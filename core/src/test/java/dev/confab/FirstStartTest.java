@@ -1,6 +1,5 @@
 package dev.confab;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -18,16 +17,16 @@ import org.junit.jupiter.api.io.TempDir;
 final class FirstStartTest {
 
     @TempDir
-    private Path place;
+    private Path smallDirectory;
 
     @TempDir
-    private Path elsewhere;
+    private Path healthyDirectory;
 
     @Test
     void shouldNameADiskThatHasNoRoomForTheLog() throws IOException {
-        try (SmallDisk disk = SmallDisk.mount(place, 32);
-                TestCluster cluster = TestCluster.of(place, 3)) {
-            disk.fillBut(1 << 20);
+        try (SmallDisk disk = SmallDisk.mount(smallDirectory, 32);
+                TestCluster cluster = TestCluster.of(smallDirectory, 3)) {
+            disk.fillLeaving(1 << 20);
             Confab first = cluster.start(0);
             cluster.start(1);
             cluster.start(2);
@@ -35,25 +34,25 @@ final class FirstStartTest {
             awaitNoSpace(first);
             disk.free();
 
-            assertThat(first.awaitReady(TestCluster.PATIENCE).status().isVoter())
-                    .isTrue();
+            await().atMost(TestCluster.PATIENCE)
+                    .until(() -> first.status().isReady() && first.status().isVoter());
         }
     }
 
     @Test
-    void shouldNameADiskThatHasNoRoomForTheFounders() throws IOException {
-        try (SmallDisk disk = SmallDisk.mount(place, 32);
-                TestCluster cluster = TestCluster.of(place, 2);
+    void shouldNameADiskThatHasNoRoomForTheFoundingRecord() throws IOException {
+        try (SmallDisk disk = SmallDisk.mount(smallDirectory, 32);
+                TestCluster cluster = TestCluster.of(smallDirectory, 2);
                 Confab first = cluster.start(0)) {
             disk.fill();
-            try (Confab second = Confab.start(
-                    cluster.tuned(options -> options.dataDirectory(elsewhere)).options(1))) {
+            try (Confab second = Confab.start(cluster.tuned(options -> options.dataDirectory(healthyDirectory))
+                    .options(1))) {
 
                 awaitNoSpace(first);
                 disk.free();
 
-                assertThat(second.awaitReady(TestCluster.PATIENCE).status().voters())
-                        .hasSize(2);
+                await().atMost(TestCluster.PATIENCE)
+                        .until(() -> first.status().isReady() && second.status().isReady());
             }
         }
     }
@@ -61,7 +60,7 @@ final class FirstStartTest {
     private static void awaitNoSpace(Confab node) {
         await().atMost(TestCluster.PATIENCE)
                 .untilAsserted(() -> assertThatThrownBy(() -> node.awaitReady(Duration.ZERO))
-                        .hasMessageContaining("it waits for: a working disk")
+                        .hasMessageContaining("it waits for: its data directory")
                         .hasMessageContaining("No space left"));
     }
 }

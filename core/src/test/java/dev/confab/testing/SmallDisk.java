@@ -44,7 +44,7 @@ public final class SmallDisk implements AutoCloseable {
     }
 
     /** Leaves about that many bytes. */
-    public void fillBut(int bytes) throws IOException {
+    public void fillLeaving(int bytes) throws IOException {
         Path spare = Files.write(place.resolve("spare"), new byte[bytes]);
         fill();
         Files.delete(spare);

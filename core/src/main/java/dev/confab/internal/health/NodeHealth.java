@@ -32,7 +32,7 @@ public final class NodeHealth implements Steppable {
     private final StartupRefresh startupRefresh;
     private final StaleViewProblem staleView = new StaleViewProblem(this::isServingStale, System::nanoTime);
     private final ClusterProblem clusterProblem =
-            new ClusterProblem(staleView::text, this::silentSeeds, this::waitsFor, System::nanoTime);
+            new ClusterProblem(staleView::text, this::silentSeeds, this::notReadyReason, System::nanoTime);
 
     public NodeHealth(
             NodeOptions options,
@@ -145,7 +145,7 @@ public final class NodeHealth implements Steppable {
         return readiness.isReady() && !isLive() && connection() != Connection.CLOSED;
     }
 
-    private Optional<String> waitsFor() {
+    private Optional<String> notReadyReason() {
         return readiness.isReady() || connection() == Connection.CLOSED
                 ? Optional.empty()
                 : Optional.of(readiness.waiting());

@@ -14,12 +14,15 @@ import org.slf4j.LoggerFactory;
 /** Whether a node has a configuration to serve, what it waits for if not, and what went wrong for good. Thread-safe. */
 public final class Readiness {
 
+    /** What a node waits for unless more is known. */
+    public static final String FIRST_STATE = "the first state of the cluster";
+
     private static final Logger log = LoggerFactory.getLogger(Readiness.class);
 
     private final String node;
     private final CompletableFuture<Void> first = new CompletableFuture<>();
     private final PeerRejections peerRejections;
-    private volatile Supplier<String> waitingFor = () -> "the first state of the cluster";
+    private volatile Supplier<String> waitingFor = () -> FIRST_STATE;
     private volatile @Nullable String failure;
 
     public Readiness(String node, PeerRejections peerRejections) {

@@ -236,7 +236,7 @@ public final class ReopeningLedger implements Ledger {
                             PAUSE.toSeconds());
                 }
                 if (!(cause instanceof VotersChangedException)) {
-                    failure = "the disk under the ledger failed and must be freed or repaired: " + cause.getMessage();
+                    failure = "the disk under the ledger failed: " + cause.getMessage();
                 }
             }
             if (isToBeReplaced) {

@@ -112,7 +112,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         if (directory == null || directory.identity().record().isPresent()) {
             settle.run();
         } else {
-            context.readiness().waitsFor(() -> StartObstacle.ofDisk(directory.failure()));
+            context.readiness().waitsFor(() -> WaitReason.ofDisk(directory.failure()));
             directory.change(identity -> identity.withFounding(record), context.threads(), settle);
         }
     }
@@ -184,7 +184,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
             return;
         }
         List<VoterId> founders = VoterId.founders(record);
-        context.readiness().waitsFor(() -> StartObstacle.ofVoter(ledger(), diskFailure()));
+        context.readiness().waitsFor(() -> WaitReason.ofVoter(ledger(), diskFailure()));
         own.open(founders, record, voters -> {
             onVoters(voters);
             leaveIfAnothers(voters);

@@ -1,5 +1,5 @@
 /**
- * Who votes: policy, reconciliation, joining and leaving. Read {@code VoterPolicy} first, then {@code VoterReconciler}.
+ * Who votes: policy, reconciliation, joining and leaving, and what a starting voter waits for. Read {@code VoterPolicy} first, then {@code VoterReconciler}.
  */
 @NullMarked
 package dev.confab.internal.voters;

@@ -10,21 +10,21 @@ final class ClusterProblemTest {
 
     private Optional<String> staleView = Optional.empty();
     private Optional<String> silentSeeds = Optional.empty();
-    private Optional<String> waitsFor = Optional.empty();
+    private Optional<String> notReadyReason = Optional.empty();
     private long now = -5;
     private final ClusterProblem problem =
-            new ClusterProblem(() -> staleView, () -> silentSeeds, () -> waitsFor, () -> now);
+            new ClusterProblem(() -> staleView, () -> silentSeeds, () -> notReadyReason, () -> now);
 
     @Test
     void shouldReportAStartThatTakesTooLongUntilTheNodeIsReady() {
-        waitsFor = Optional.of("a leader");
-        now += SeedContacts.PATIENCE.toNanos() - 1;
+        notReadyReason = Optional.of("a leader");
+        now += ClusterProblem.START_GRACE_PERIOD.toNanos() - 1;
         assertThat(problem.text()).isEmpty();
 
         now++;
         assertThat(problem.text()).contains("this node is not ready, it waits for: a leader");
 
-        waitsFor = Optional.empty();
+        notReadyReason = Optional.empty();
         assertThat(problem.text()).isEmpty();
     }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** What a starting voter says that it waits for. */
-final class StartObstacleTest {
+final class WaitReasonTest {
 
     private Optional<PeerId> leader = Optional.empty();
     private final FakeLedger ledger = new FakeLedger(FakeLedger.voting(0, "a", "b", "c")) {
@@ -23,20 +23,20 @@ final class StartObstacleTest {
     void shouldNameItsDiskUntilItsLedgerIsOpen() {
         ledger.voters = Voters.NONE;
 
-        assertThat(StartObstacle.ofVoter(ledger, Optional.empty())).startsWith("its disk");
+        assertThat(WaitReason.ofVoter(ledger, Optional.empty())).isEqualTo("a write to its disk");
     }
 
     @Test
     void shouldNameADiskThatFailedAfterItsLedgerWasOpened() {
-        assertThat(StartObstacle.ofVoter(ledger, Optional.of("it is full"))).isEqualTo("a working disk; it is full");
+        assertThat(WaitReason.ofVoter(ledger, Optional.of("it is full"))).isEqualTo("its data directory; it is full");
     }
 
     @Test
     void shouldAskForALeaderOnlyWhileThereIsNone() {
-        assertThat(StartObstacle.ofVoter(ledger, Optional.empty())).startsWith("a leader among [a@1, b@1, c@1]");
+        assertThat(WaitReason.ofVoter(ledger, Optional.empty())).startsWith("a leader among [a@1, b@1, c@1]");
 
         leader = Optional.of(PeerId.of("b"));
 
-        assertThat(StartObstacle.ofVoter(ledger, Optional.empty())).isEqualTo("the first state from the leader b");
+        assertThat(WaitReason.ofVoter(ledger, Optional.empty())).startsWith("the first state from the leader b;");
     }
 }
