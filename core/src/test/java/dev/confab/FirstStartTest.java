@@ -32,6 +32,13 @@ final class FirstStartTest {
             cluster.start(2);
 
             awaitNoSpace(first);
+            try (Confab follower = Confab.start(ConfabOptions.builder()
+                    .cluster("test")
+                    .node("follower")
+                    .seeds(cluster.addresses())
+                    .build())) {
+                awaitReason(follower, "the first state from", "check status().problem() on the voters");
+            }
             disk.free();
 
             await().atMost(TestCluster.PATIENCE)
@@ -58,9 +65,12 @@ final class FirstStartTest {
     }
 
     private static void awaitNoSpace(Confab node) {
+        awaitReason(node, "it waits for: its data directory", "No space left");
+    }
+
+    private static void awaitReason(Confab node, String... texts) {
         await().atMost(TestCluster.PATIENCE)
-                .untilAsserted(() -> assertThatThrownBy(() -> node.awaitReady(Duration.ZERO))
-                        .hasMessageContaining("it waits for: its data directory")
-                        .hasMessageContaining("No space left"));
+                .untilAsserted(() ->
+                        assertThatThrownBy(() -> node.awaitReady(Duration.ZERO)).hasMessageContainingAll(texts));
     }
 }

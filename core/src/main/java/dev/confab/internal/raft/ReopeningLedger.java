@@ -1,6 +1,7 @@
 package dev.confab.internal.raft;
 
 import dev.confab.gossip.wire.PeerId;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -177,6 +178,13 @@ public final class ReopeningLedger implements Ledger {
         return isClosed;
     }
 
+    /** Other causes, such as missing files, bring their own advice. */
+    private static String describe(Throwable cause) {
+        boolean isIoError = cause instanceof IOException || cause.getCause() instanceof IOException;
+        return "the disk under the ledger failed: " + cause.getMessage()
+                + (isIoError ? "; free or repair the disk" : "");
+    }
+
     /** One opening of the ledger, until its disk fails. */
     private final class Attempt {
 
@@ -236,7 +244,7 @@ public final class ReopeningLedger implements Ledger {
                             PAUSE.toSeconds());
                 }
                 if (!(cause instanceof VotersChangedException)) {
-                    failure = "the disk under the ledger failed: " + cause.getMessage();
+                    failure = describe(cause);
                 }
             }
             if (isToBeReplaced) {

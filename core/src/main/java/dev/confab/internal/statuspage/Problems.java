@@ -36,7 +36,7 @@ final class Problems {
     private void addStart() {
         if (!node.isReady()) {
             add(
-                    "This node has no configuration of its cluster yet. It waits for: " + node.waitsFor(),
+                    "This node has no configuration of its cluster yet. It waits for: " + node.waitsFor() + ".",
                     "A new cluster needs all its seeds at the beginning; later a majority of the voters is enough.");
         }
     }
@@ -58,7 +58,7 @@ final class Problems {
             add(
                     silent + "Nobody leads, so nothing can be changed. Reads go on.",
                     "Start the voters that are down, or mend their network: " + majority + " of " + voters.size()
-                            + " must reach each other. An election takes some seconds.");
+                            + " must reach each other and be able to write to their disks. An election takes some seconds.");
         } else if (!gone.isEmpty()) {
             add(
                     silent + (spare == 0 ? "If one more fails, nothing can be changed." : "Writes go on."),

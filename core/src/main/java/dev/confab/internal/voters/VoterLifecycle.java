@@ -104,7 +104,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
     /** Others hear of it when it is on disk, and not before. */
     private void keep(FoundingRecord record, Runnable then) {
         Runnable settle = () -> {
-            context.readiness().waitsFor("the first state from " + record);
+            context.readiness().waitsFor(WaitReason.ofFollower(record));
             context.gossip().settle(record);
             then.run();
         };

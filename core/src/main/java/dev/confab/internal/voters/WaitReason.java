@@ -1,5 +1,6 @@
 package dev.confab.internal.voters;
 
+import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.local.Readiness;
 import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.raft.VoterId;
@@ -15,6 +16,10 @@ final class WaitReason {
     /** For a node that cannot go on before a write to its data directory is done. */
     static String ofDisk(Optional<String> failure) {
         return failure.map(cause -> "its data directory; " + cause).orElse("a write to its disk");
+    }
+
+    static String ofFollower(FoundingRecord record) {
+        return "the first state from " + record + "; if this lasts, check status().problem() on the voters";
     }
 
     /** @param ledger null if the node has left the group meanwhile */

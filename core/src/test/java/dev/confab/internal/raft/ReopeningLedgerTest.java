@@ -32,7 +32,9 @@ class ReopeningLedgerTest {
         // then
         assertThat(ledger.isLeader()).isFalse();
         assertThat(ledger.propose(new byte[1])).isCompletedExceptionally();
-        assertThat(ledger.failure()).hasValueSatisfying(why -> assertThat(why).contains("No space left"));
+        assertThat(ledger.failure())
+                .hasValueSatisfying(
+                        why -> assertThat(why).endsWith("No space left on device; free or repair the disk"));
 
         // when
         onOpen = new UncheckedIOException(new IOException("No space left on device"));
