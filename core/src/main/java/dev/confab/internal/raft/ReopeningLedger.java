@@ -178,7 +178,7 @@ public final class ReopeningLedger implements Ledger {
         return isClosed;
     }
 
-    /** Other causes, such as missing files, bring their own advice. */
+    /** Adds advice to I/O errors only: other causes, such as missing files, bring their own. */
     private static String describe(Throwable cause) {
         boolean isIoError = cause instanceof IOException || cause.getCause() instanceof IOException;
         return "the disk under the ledger failed: " + cause.getMessage()
