@@ -22,6 +22,7 @@ public final class ReadPath implements Steppable {
     private final LayeredViews views;
     private final SettingHub settings;
     private final WatchHub watches;
+    private final BeanContainers beans = new BeanContainers();
 
     public ReadPath(String node, LocalState local, NodeThreads threads) {
         this.local = local;
@@ -71,6 +72,10 @@ public final class ReadPath implements Steppable {
         return watches;
     }
 
+    public BeanContainers beans() {
+        return beans;
+    }
+
     /** The replica has a configuration of its own. On the loop. */
     public void liftBundle() {
         local.liftBundle();
@@ -82,9 +87,9 @@ public final class ReadPath implements Steppable {
         settings.toldNewest(action);
     }
 
-    /** Whether settings show all up to that revision, and all listeners were told and have returned. On the loop. */
+    /** Whether settings show all up to that revision, all listeners have returned, and beans have taken it. On the loop. */
     public boolean hasTold(long revision) {
-        return settings.hasTold(revision) && watches.hasTold(revision);
+        return settings.hasTold(revision) && watches.hasTold(revision) && !beans.isUpdating();
     }
 
     /** On the loop. */

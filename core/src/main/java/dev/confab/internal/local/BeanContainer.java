@@ -1,0 +1,25 @@
+package dev.confab.internal.local;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * A framework, such as Spring Boot, that gives values of this node to beans. It knows what the node cannot see from settings and
+ * listeners. Methods are called on threads of the node: they must not block or run code of the application.
+ */
+public interface BeanContainer {
+
+    /** A changed value that a bean takes only at the next start. The key is spelled as in its namespace. */
+    record PendingRestart(String namespace, String key, String bean) {}
+
+    /** False until the application has started, and for good if its start fails. */
+    boolean isStarted();
+
+    /** Whether a bean is still taking a change that listeners were notified of. */
+    boolean isUpdating();
+
+    /** Returns a test of whether a change of a key in that namespace reaches a bean, now or at the next start. */
+    Predicate<String> binds(String namespace);
+
+    List<PendingRestart> pendingRestarts();
+}

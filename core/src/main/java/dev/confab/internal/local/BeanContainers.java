@@ -1,0 +1,39 @@
+package dev.confab.internal.local;
+
+import dev.confab.watch.Subscription;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+
+/** All containers of a node as one: several applications of a JVM can share a node, and a plain program has none. Thread-safe. */
+public final class BeanContainers implements BeanContainer {
+
+    private final List<BeanContainer> containers = new CopyOnWriteArrayList<>();
+
+    public Subscription add(BeanContainer container) {
+        containers.add(container);
+        return () -> containers.remove(container);
+    }
+
+    @Override
+    public boolean isStarted() {
+        return containers.stream().allMatch(BeanContainer::isStarted);
+    }
+
+    @Override
+    public boolean isUpdating() {
+        return containers.stream().anyMatch(BeanContainer::isUpdating);
+    }
+
+    @Override
+    public Predicate<String> binds(String namespace) {
+        return containers.stream().map(each -> each.binds(namespace)).reduce(key -> false, Predicate::or);
+    }
+
+    @Override
+    public List<PendingRestart> pendingRestarts() {
+        return containers.stream()
+                .flatMap(each -> each.pendingRestarts().stream())
+                .toList();
+    }
+}
