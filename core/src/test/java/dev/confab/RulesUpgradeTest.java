@@ -26,7 +26,7 @@ final class RulesUpgradeTest {
     @Test
     void shouldFoundANewClusterByTheNewestRules() {
         Confab node = cluster.node(1);
-        assertThat(node.status().rules()).isEqualTo(3);
+        assertThat(node.status().rules()).isEqualTo(4);
 
         node.upgradeRules().join(); // nothing to do
         node.changeLimit(Limit.VALUE_BYTES, 4).join();
@@ -51,7 +51,7 @@ final class RulesUpgradeTest {
         try (Node node = Node.start(later.node())) {
             node.awaitReady(TestCluster.PATIENCE);
 
-            node.write("later", "", new Command.UpgradeRules(4), Duration.ofSeconds(5));
+            node.write("later", "", new Command.UpgradeRules(5), Duration.ofSeconds(5));
 
             await().atMost(TestCluster.PATIENCE)
                     .untilAsserted(() -> assertThat(cluster.nodes()).allSatisfy(RulesUpgradeTest::assertOutdated));
@@ -65,11 +65,11 @@ final class RulesUpgradeTest {
 
     private static void assertOutdated(Confab node) {
         Status status = node.status();
-        assertThat(status.rules()).isEqualTo(4);
+        assertThat(status.rules()).isEqualTo(5);
         assertThat(status.isVoter()).isFalse();
         assertThat(status.problem())
                 .hasValueSatisfying(problem -> assertThat(problem)
-                        .contains("version 4 of its rules", "up to version 3", "does not vote", "Upgrade it to"));
+                        .contains("version 5 of its rules", "up to version 4", "does not vote", "Upgrade it to"));
         assertThat(node.map(SHOP).get("a")).contains("1");
     }
 }

@@ -13,6 +13,7 @@ import dev.confab.internal.gossip.wire.SupportedRules;
  *   <tr><td>1</td><td>0.1.0</td><td></td></tr>
  *   <tr><td>2</td><td>0.2.0</td><td>upgrading the rules, changing limits</td></tr>
  *   <tr><td>3</td><td>0.2.0</td><td>rollouts</td></tr>
+ *   <tr><td>4</td><td>0.3.0</td><td>a rule of a schema covers other spellings of its key</td></tr>
  * </table>
  */
 public final class Rules {
@@ -23,8 +24,11 @@ public final class Rules {
     /** The first that have rollouts. */
     static final int ROLLOUTS = 3;
 
+    /** The first whose voters check other spellings of a key by its rules. */
+    public static final int SPELLINGS = 4;
+
     /** The newest that this release supports. */
-    public static final SupportedRules NEWEST = new SupportedRules(ROLLOUTS, "0.2.0");
+    public static final SupportedRules NEWEST = new SupportedRules(SPELLINGS, "0.3.0");
 
     private Rules() {}
 

@@ -91,12 +91,12 @@ final class ReplicatedStateMachineTest {
         stateMachine.apply(entry());
         Head founded = listener.head();
         byte[] items = LedgerFixtures.batch(
-                LedgerFixtures.request(founded, new Command.UpgradeRules(4)), LedgerFixtures.put(founded, "a", "1"));
+                LedgerFixtures.request(founded, new Command.UpgradeRules(99)), LedgerFixtures.put(founded, "a", "1"));
 
         stateMachine.apply(Batch.encode(1, 2, Instant.EPOCH.plusSeconds(1), items));
 
         assertThat(listener.commits).hasSize(2);
-        assertThat(listener.commits.get(1).newSettings().version()).isEqualTo(4);
+        assertThat(listener.commits.get(1).newSettings().version()).isEqualTo(99);
         assertThat(stateMachine.isPoisoned()).isTrue();
         assertThat(isTold).isTrue();
         assertThat(listener.failures).as("nothing is damaged").isEmpty();
@@ -107,7 +107,7 @@ final class ReplicatedStateMachineTest {
         StateMachine newer = new StateMachine();
         newer.apply(new BatchItem.Whole(LedgerFixtures.found()), Instant.EPOCH);
         newer.apply(
-                new BatchItem.Whole(LedgerFixtures.request(newer.state().head(), new Command.UpgradeRules(4))),
+                new BatchItem.Whole(LedgerFixtures.request(newer.state().head(), new Command.UpgradeRules(99))),
                 Instant.EPOCH);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         SnapshotFrame.of(newer).writeTo(bytes);

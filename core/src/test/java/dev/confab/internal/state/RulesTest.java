@@ -77,7 +77,7 @@ final class RulesTest {
     /** Later releases may remember decisions that this one cannot read; what followers read stays readable. */
     @Test
     void shouldReadOnlyTheStateFromASnapshotOfNewerRules() {
-        client.send(new Command.UpgradeRules(4));
+        client.send(new Command.UpgradeRules(Rules.NEWEST.version() + 1));
         byte[] snapshot = StateMachineCodec.encode(client.machine);
         snapshot[snapshot.length - 1] = 99;
 
