@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
@@ -66,6 +67,26 @@ public final class EntryTable {
             for (int at = 0; at < chunk.size(); at++) {
                 action.accept(chunk.key(at), chunk.versioned(at));
             }
+        }
+    }
+
+    /** Calls the action with each entry whose key begins with the prefix, in no particular order. */
+    public void forEachWithPrefix(String prefix, BiConsumer<? super String, ? super VersionedValue> action) {
+        List<String> sorted = prefix.isEmpty() || size == 0 ? null : known.sortedIfAskedOften(this);
+        Consumer<String> withValue = key -> action.accept(key, Objects.requireNonNull(get(key)));
+        if (sorted == null) {
+            forEachKey(key -> {
+                if (key.startsWith(prefix)) {
+                    withValue.accept(key);
+                }
+            });
+            return;
+        }
+        int found = Collections.binarySearch(sorted, prefix);
+        for (int at = found < 0 ? -found - 1 : found;
+                at < size && sorted.get(at).startsWith(prefix);
+                at++) {
+            withValue.accept(sorted.get(at));
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyLookupCache {
 
+    /** About as many scans of all keys cost as much as sorting them. */
+    static final int SCANS_MAX = 8;
+
     private final Map<String, NavigableMap<String, List<String>>> byTop = new ConcurrentHashMap<>();
     private volatile @Nullable RelatedKeys relatedKeys;
+    private final AtomicInteger scans = new AtomicInteger();
+    private volatile @Nullable List<String> sorted;
 
     /**
      * Returns the keys of the table whose uniform forms begin with that prefix, by these forms. The first call costs time in proportion
@@ -47,6 +53,15 @@ final class KeyLookupCache {
             relatedKeys = known = RelatedKeys.of(table);
         }
         return known;
+    }
+
+    /** Returns the sorted keys of the table; null for the first callers, who scan it, because the keys may change before sorting pays. */
+    @Nullable
+    List<String> sortedIfAskedOften(EntryTable table) {
+        if (sorted == null && scans.incrementAndGet() > SCANS_MAX) {
+            sorted = table.sortedKeys();
+        }
+        return sorted;
     }
 
     /** What is still true when those keys have come or gone. */

@@ -65,11 +65,18 @@ record CommitChanges(GroupedCommit grouped, IntFunction<Optional<VersionedValue>
 
     NavigableMap<String, KeyChange> in(String namespace) {
         NavigableMap<String, KeyChange> byKey = new TreeMap<>();
-        for (int i : grouped.in(namespace)) {
-            Change change = commit().changes().get(i);
-            Optional<String> old = replaced.apply(i).map(VersionedValue::value);
-            byKey.put(change.key(), new KeyChange(change.key(), old, change.value(), change.version()));
-        }
+        grouped.in(namespace).stream().map(this::at).forEach(change -> byKey.put(change.key(), change));
         return byKey;
+    }
+
+    /** Those of the selected keys, sorted. The others cost nothing. */
+    List<KeyChange> in(String namespace, Selection selection) {
+        return selection.of(grouped.byKey(namespace)).stream().map(this::at).toList();
+    }
+
+    private KeyChange at(int index) {
+        Change change = commit().changes().get(index);
+        Optional<String> old = replaced.apply(index).map(VersionedValue::value);
+        return new KeyChange(change.key(), old, change.value(), change.version());
     }
 }

@@ -25,12 +25,12 @@ record DeliveredState(String namespace, long revision, Namespace values, List<Re
         return new DeliveredState(view.namespace(), view.revision(), view.values(), commits);
     }
 
-    /** Returns what each key that the undone commits touched was before the first of them. Decodes them. */
-    Map<String, Optional<VersionedValue>> replaced() {
+    /** Returns what each selected key that the undone commits touched was before the first of them. Decodes them. */
+    Map<String, Optional<VersionedValue>> replaced(Selection selection) {
         Map<String, Optional<VersionedValue>> replaced = new HashMap<>();
         for (RecentCommit recent : undone) {
             List<Change> changes = recent.commit().changes();
-            for (int i : recent.grouped().in(namespace)) {
+            for (int i : selection.of(recent.grouped().byKey(namespace))) {
                 replaced.putIfAbsent(changes.get(i).key(), recent.replaced(i));
             }
         }

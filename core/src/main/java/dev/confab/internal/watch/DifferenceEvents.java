@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the events that stand in for commits. Costs time in proportion to the keys of the namespace, so it runs where
+ * Computes the events that stand in for commits. May cost time in proportion to the keys of the namespace, so it runs where
  * the listener runs, never on the node loop.
  */
 final class DifferenceEvents {
@@ -28,7 +28,7 @@ final class DifferenceEvents {
         this.selection = selection;
         this.from = from;
         this.to = to;
-        this.replaced = from.replaced();
+        this.replaced = from.replaced(selection);
     }
 
     /**
@@ -59,7 +59,7 @@ final class DifferenceEvents {
             selection.forEach(to.values(), (key, value) -> compare(key));
             selection.forEach(from.values(), (key, value) -> compare(key));
         }
-        replaced.keySet().stream().filter(selection::matches).forEach(this::compare);
+        replaced.keySet().forEach(this::compare);
         return new ArrayList<>(changes.values());
     }
 

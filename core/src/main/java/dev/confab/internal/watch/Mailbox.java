@@ -179,7 +179,7 @@ final class Mailbox {
 
     private Optional<WatchEvent> replayed(RecentCommit recent) {
         CommitChanges changes = CommitChanges.of(recent);
-        List<KeyChange> matching = selection.of(changes.in(namespace));
+        List<KeyChange> matching = changes.in(namespace, selection);
         return matching.isEmpty() ? Optional.empty() : Optional.of(event(namespace, changes.commit(), matching));
     }
 

@@ -72,11 +72,7 @@ public sealed interface Selection {
 
         @Override
         public void forEach(Namespace values, BiConsumer<String, VersionedValue> action) {
-            values.forEach((key, value) -> {
-                if (matches(key)) {
-                    action.accept(key, value);
-                }
-            });
+            values.values().forEachWithPrefix(prefix, action);
         }
 
         @Override
