@@ -4,7 +4,9 @@ import dev.confab.gossip.transport.ClusterSecret;
 import dev.confab.model.ImportMode;
 import dev.confab.settings.Default;
 import dev.confab.settings.Setting;
+import dev.confab.settings.ValueType;
 import dev.confab.source.FileSourceOptions;
+import dev.confab.watch.Subscription;
 import dev.confab.watch.Watch;
 import java.io.File;
 import java.io.IOException;
@@ -17,6 +19,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** A container that deploys an application with a class loader of its own, undeploys it, and lives on. */
@@ -26,9 +30,20 @@ final class Container {
 
     private Container() {}
 
-    /** Takes a folder, and whether Confab belongs to the container. Ends with 0 when the application's class loader is gone, with 1 if something refers to it. */
+    /** What belongs to the container. */
+    enum Shared {
+        NOTHING,
+        LIBRARY,
+        NODE
+    }
+
+    /** Takes a folder and what is {@link Shared}. Ends with 0 when the application's class loader is gone, with 1 if something refers to it. */
     public static void main(String[] arguments) throws Exception {
-        WeakReference<ClassLoader> application = deploy(Path.of(arguments[0]), Boolean.parseBoolean(arguments[1]));
+        Path home = Path.of(arguments[0]);
+        Shared shared = Shared.valueOf(arguments[1]);
+        WeakReference<ClassLoader> application = shared == Shared.NODE
+                ? deploy(Application.Guest.class, startNode(home), true)
+                : deploy(Application.class, home, shared == Shared.LIBRARY);
         for (int i = 0; i < TRIES && application.get() != null; i++) {
             System.gc();
             Thread.sleep(50);
@@ -36,7 +51,16 @@ final class Container {
         System.exit(application.get() == null ? 0 : 1);
     }
 
-    private static WeakReference<ClassLoader> deploy(Path home, boolean isConfabShared) throws Exception {
+    private static Confab startNode(Path home) {
+        return Confab.start(ConfabOptions.builder()
+                        .listen("127.0.0.1:0")
+                        .dataDirectory(home)
+                        .build())
+                .awaitReady(Duration.ofSeconds(30));
+    }
+
+    private static <T> WeakReference<ClassLoader> deploy(
+            Class<? extends Consumer<T>> type, T argument, boolean isConfabShared) throws Exception {
         Thread worker = Thread.currentThread();
         ClassLoader containers = worker.getContextClassLoader();
         try (URLClassLoader loader = isConfabShared
@@ -44,10 +68,9 @@ final class Container {
                 : new URLClassLoader(classPath(), ClassLoader.getPlatformClassLoader())) {
             worker.setContextClassLoader(loader);
             @SuppressWarnings("unchecked")
-            Consumer<Path> application = (Consumer<Path>) loader.loadClass(Application.class.getName())
-                    .getConstructor()
-                    .newInstance();
-            application.accept(home);
+            Consumer<T> application = (Consumer<T>)
+                    loader.loadClass(type.getName()).getConstructor().newInstance();
+            application.accept(argument);
             return new WeakReference<>(loader);
         } finally {
             worker.setContextClassLoader(containers);
@@ -92,6 +115,52 @@ final class Container {
         public interface Look {
             @Default("80")
             int port();
+        }
+
+        public enum Level {
+            LOW,
+            HIGH
+        }
+
+        /** Records within records. */
+        public record Routes(Set<Http> all, Map<String, Level> levels) {
+            public Routes() {
+                this(Set.of(), Map.of());
+            }
+        }
+
+        /** The application on a node that outlives it. It closes its subscriptions and drops its settings. */
+        public static final class Guest implements Consumer<Confab> {
+            @Override
+            public void accept(Confab confab) {
+                ConfigMap map = confab.map("web");
+                List<Setting<?>> settings = List.of(
+                        map.bind("http", Http.class),
+                        map.bind("http", Look.class),
+                        map.bind("routes", Routes.class),
+                        map.setting("level", Level.class, Level.LOW),
+                        map.setting("level", ValueType.listOf(Level.class), List.of()),
+                        map.setting("http.port", Integer.class, 1).map(port -> new Http(port, Duration.ZERO)));
+                List<Subscription> subscriptions = new ArrayList<>();
+                subscriptions.add(map.listen(Watch.namespace().withPresent(), event -> {}));
+                settings.forEach(setting -> subscriptions.add(setting.onChange((before, now) -> {})));
+                for (String port : List.of("1", "2", "not a number")) {
+                    map.importValues(
+                                    Map.of(
+                                            "http.port",
+                                            port,
+                                            "level",
+                                            "high",
+                                            "routes.all[0].port",
+                                            port,
+                                            "routes.levels.a",
+                                            "low"),
+                                    ImportMode.MERGE)
+                            .join();
+                }
+                confab.usage("web").join();
+                subscriptions.forEach(Subscription::close);
+            }
         }
 
         @Override

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** An application in a container that lives on when the application is undeployed. */
 @Tag("cluster")
@@ -17,10 +17,10 @@ final class RedeployTest {
     @TempDir
     private Path home;
 
-    /** Proves that neither a thread of the container nor the JDK refers to the application's classes when its node is closed. */
-    @ParameterizedTest(name = "Confab belongs to the container: {0}")
-    @ValueSource(booleans = {false, true})
-    void shouldLetTheClassLoaderOfAClosedNodeGo(boolean isConfabShared) throws Exception {
+    /** Proves that neither a thread of the container nor the JDK refers to the application's classes when it has gone. */
+    @ParameterizedTest(name = "the container has: {0}")
+    @EnumSource
+    void shouldLetTheClassLoaderOfAnApplicationGo(Container.Shared shared) throws Exception {
         Process container = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx256m",
@@ -29,7 +29,7 @@ final class RedeployTest {
                         System.getProperty("java.class.path"),
                         Container.class.getName(),
                         home.toString(),
-                        "" + isConfabShared)
+                        shared.name())
                 .redirectErrorStream(true)
                 .start();
         try {

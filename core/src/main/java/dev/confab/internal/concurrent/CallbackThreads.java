@@ -50,14 +50,13 @@ public final class CallbackThreads {
         this.alarm = alarm;
         this.nanoTime = nanoTime;
         this.originNanos = nanoTime.getAsLong();
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
         this.threads = new ThreadPoolExecutor(
                 0,
                 Integer.MAX_VALUE, // each queue has its bound
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new SynchronousQueue<>(),
-                task -> new CallbackThread(task, loader));
+                DetachedThreads.factory(CallbackThread::new));
     }
 
     /** Whether the caller is code of the application that a node called. */
@@ -193,10 +192,8 @@ public final class CallbackThreads {
     /** Inherits nothing of the thread that happens to need it first. */
     private static final class CallbackThread extends Thread {
 
-        private CallbackThread(Runnable task, ClassLoader loader) {
+        private CallbackThread(Runnable task) {
             super(null, task, "confab-callback", 0, false);
-            setContextClassLoader(loader);
-            setDaemon(true);
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.confab.internal.local;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.CallbackQueue;
 import dev.confab.internal.concurrent.CallbackThreads;
+import dev.confab.internal.concurrent.DetachedThreads;
 import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.gossip.NodeLoop;
 import dev.confab.internal.gossip.Steppable;
@@ -221,10 +222,6 @@ public final class NodeThreads {
     }
 
     private static ThreadFactory named(String name) {
-        return task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
+        return DetachedThreads.factory(task -> new Thread(null, task, name, 0, false));
     }
 }

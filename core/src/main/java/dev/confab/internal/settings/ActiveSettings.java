@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,7 @@ final class ActiveSettings {
     private final Set<SettingUpdater.Handle<?>> oldestFirst = new LinkedHashSet<>(); // guarded by this, as the next two
     private final Map<String, Integer> counts = new HashMap<>();
     private final Set<String> warned = new HashSet<>();
+    private final AtomicBoolean hasRemoved = new AtomicBoolean();
 
     ActiveSettings(String node, int max) {
         this.node = node;
@@ -72,6 +74,12 @@ final class ActiveSettings {
     void remove(SettingUpdater.Handle<?> handle) {
         take(handle);
         handle.forget();
+        hasRemoved.set(true);
+    }
+
+    /** Whether any was removed since the last call. */
+    boolean takeHasRemoved() {
+        return hasRemoved.getAndSet(false);
     }
 
     /** Forgets those that nobody refers to any more. */

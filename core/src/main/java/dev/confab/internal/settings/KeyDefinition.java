@@ -76,9 +76,9 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
                 : new Resolution.Made<>((T) value, texts.newestOrigin(key), texts.asked());
     }
 
-    /** What a decoder of the application made is remembered here, and goes with the settings that use that decoder. */
+    /** What a decoder or an enum of the application made is remembered here, and goes with the settings that use it. */
     private T decode(String text) {
-        return type.isTrusted()
+        return type.isBuiltIn()
                 ? decoded.decode(type, text)
                 : last.updateAndGet(known -> known != null && known.isOf(text) ? known : new DecodedValue<>(type, text))
                         .get();

@@ -200,6 +200,9 @@ public final class SettingHub implements LayeredViews.Observer {
             nextLookNanos = now + LOOK_NANOS;
             laggingSettings.look(now).forEach(rejections::late);
             kept.forgetGone();
+            if (kept.takeHasRemoved()) {
+                LinkedRecords.forget(); // comparing their values has linked methods of the application's records
+            }
         }
     }
 

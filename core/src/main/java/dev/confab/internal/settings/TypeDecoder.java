@@ -117,6 +117,14 @@ public final class TypeDecoder<T> {
         return isTrusted;
     }
 
+    /** Whether it refers to no class of the application, so that the node may keep it after the application has gone. */
+    boolean isBuiltIn() {
+        if (identity instanceof List<?> several) {
+            return several.stream().skip(1).allMatch(each -> ((TypeDecoder<?>) each).isBuiltIn());
+        }
+        return identity instanceof Class<?> type && !type.isEnum();
+    }
+
     /** Whether it is a text, or one that may be missing: what an empty text says something to. */
     boolean isText() {
         return identity == String.class
