@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** How a node stands to its cluster, and how old what it shows is. Thread-safe, but for what belongs to the node loop. */
 public final class NodeHealth implements Steppable {
@@ -90,9 +91,15 @@ public final class NodeHealth implements Steppable {
         return contacts.problem(gossip.members().values());
     }
 
-    /** What is wrong between this node and its cluster, {@link #silentSeeds} included; absent while nothing is. */
+    /** On the leader: says that there are fewer voters than wanted although nodes could vote. */
+    public Optional<String> voterShortage() {
+        return voterLifecycle.shortage();
+    }
+
+    /** What is wrong with the cluster, {@link #voterShortage} and {@link #silentSeeds} included; absent while nothing is. */
     public Optional<String> clusterProblem() {
-        return clusterProblem.text();
+        return Stream.concat(voterShortage().stream(), clusterProblem.text().stream())
+                .reduce((voters, other) -> voters + "; " + other);
     }
 
     /** How this node stands to its cluster. */

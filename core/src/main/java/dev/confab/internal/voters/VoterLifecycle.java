@@ -13,6 +13,7 @@ import dev.confab.internal.raft.Voters;
 import dev.confab.internal.state.ClusterSettings;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +39,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
     private boolean wasOutdated;
     private volatile @Nullable String notice;
     private volatile @Nullable FoundingRecord missedBy;
+    private volatile Supplier<Optional<String>> shortage = Optional::empty;
 
     public VoterLifecycle(
             NodeContext context, CommitPublisher commitPublisher, VoterChangeNotifier voterChangeNotifier) {
@@ -146,6 +148,15 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
                         || countVoters() >= record.founders().size()
                 ? Optional.empty()
                 : Optional.of(EMPTIED);
+    }
+
+    /** On the leader: says that there are fewer voters than wanted although nodes could vote. Thread-safe. */
+    public Optional<String> shortage() {
+        return shortage.get();
+    }
+
+    void reportShortage(Supplier<Optional<String>> text) {
+        shortage = text;
     }
 
     private long countVoters() {

@@ -111,6 +111,36 @@ record VoterPolicy(int target, Duration patience) {
         return seat(now, newcomer.get(), dead);
     }
 
+    /** How many voters are not given up for dead. */
+    long countLiving(Situation now) {
+        return 1 + voters(now).filter(id -> !isDead(now, id)).count();
+    }
+
+    /** The nodes that are there and do not vote. */
+    static List<Peer> spare(Situation now) {
+        return now.peers().stream()
+                .filter(peer -> peer.isThere() && !now.voters().isVoting(peer.id()))
+                .toList();
+    }
+
+    /** Whether voters are missing, and it would add some of those nodes if nothing kept them from voting. */
+    boolean couldGrow(Situation now, List<Peer> nodes) {
+        long living = countLiving(now);
+        int voting = now.voters().voting().size();
+        boolean isOneEnough = living < voting || voting % 2 == 0;
+        return living < target
+                && (isOneEnough
+                        ? !nodes.isEmpty()
+                        : nodes.stream().filter(peer -> !peer.isEphemeral()).count() >= 2);
+    }
+
+    /** Whether a newcomer is catching up, and is not late. */
+    static boolean isSeating(Situation now) {
+        return newcomer(now)
+                .filter(id -> !now.caughtUp().contains(id) && !now.late().contains(id))
+                .isPresent();
+    }
+
     /**
      * Four voters endure no more than three, and a cut in the middle stops them. They are left where a voter that was replaced did
      * not go after all. Some time passes first: an operator who wants five promotes one after the other.

@@ -42,6 +42,7 @@ public final class VoterProtocol implements Steppable {
 
     private static final String VOTERS = "seats.voters";
     private static final String INVITE = "seats.invite";
+    private static final String DIRECTORY = "seats.directory";
     private static final String CHANGE = "seats.wish";
     private static final Duration SHORT = Duration.ofSeconds(2);
     private static final Duration LONG = Duration.ofSeconds(40);
@@ -82,6 +83,8 @@ public final class VoterProtocol implements Steppable {
         Supplier<VoterPolicy> policy = () -> new VoterPolicy(
                 target(context.options(), context.directory()),
                 context.options().voterPatience());
+        VoterShortage shortage = new VoterShortage(this::hasDirectory);
+        voterLifecycle.reportShortage(shortage::text);
         this.voterReconciler = new VoterReconciler(
                 voterLifecycle.self(),
                 PeerAvailability.zone(context.options().nodeMetadata()),
@@ -89,12 +92,15 @@ public final class VoterProtocol implements Steppable {
                 this::others,
                 inRollouts,
                 this::invite,
+                shortage,
                 loop,
                 scale);
         this.voterLookup = new VoterLookup(voterLifecycle.self(), this::peers, this::askVoters, voterLifecycle, loop);
         transport.onStateChange(this::onConnection);
         transport.onRequest(VOTERS, (from, payload) -> onLoop(this::tellVoters));
         transport.onRequest(INVITE, (from, payload) -> onLoop(() -> invited(payload)));
+        byte hasDirectory = (byte) (context.directory() == null ? 0 : 1);
+        transport.onRequest(DIRECTORY, (from, payload) -> CompletableFuture.completedFuture(new byte[] {hasDirectory}));
         transport.onRequest(CHANGE, (from, payload) -> onLoop(() -> carryOut(VoterChangeRequest.decode(payload))));
     }
 
@@ -233,6 +239,11 @@ public final class VoterProtocol implements Steppable {
         return request(id.node(), INVITE, inThisEpoch(voters))
                 .thenApply(objection -> new String(objection, StandardCharsets.UTF_8))
                 .thenApply(objection -> objection.isEmpty() ? Optional.empty() : Optional.of(objection));
+    }
+
+    /** Fails for a node of a release before 0.3.0. */
+    private CompletableFuture<Boolean> hasDirectory(VoterId id) {
+        return request(id.node(), DIRECTORY, new byte[0]).thenApply(answer -> answer.length > 0 && answer[0] == 1);
     }
 
     private CompletableFuture<byte[]> invited(byte[] invitation) {

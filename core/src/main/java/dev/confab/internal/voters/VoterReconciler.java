@@ -45,6 +45,7 @@ final class VoterReconciler {
     private final Supplier<List<PeerAvailability.Sight>> sights;
     private final Supplier<Set<PeerId>> inRollouts;
     private final BiFunction<VoterId, Voters, CompletableFuture<Optional<String>>> invite;
+    private final VoterShortage shortage;
     private final Executor loop;
     private final PendingVoterChanges waiting;
     private final Duration stepMax;
@@ -71,6 +72,7 @@ final class VoterReconciler {
             Supplier<List<PeerAvailability.Sight>> sights,
             Supplier<Set<PeerId>> inRollouts,
             BiFunction<VoterId, Voters, CompletableFuture<Optional<String>>> invite,
+            VoterShortage shortage,
             Executor loop,
             TimeoutScale scale) {
         this.self = self;
@@ -79,6 +81,7 @@ final class VoterReconciler {
         this.sights = sights;
         this.inRollouts = inRollouts;
         this.invite = invite;
+        this.shortage = shortage;
         this.loop = loop;
         this.waiting = new PendingVoterChanges(scale);
         this.stepMax = scale.apply(STEP_MAX);
@@ -106,6 +109,7 @@ final class VoterReconciler {
         Voters voters = ledger.voters();
         waiting.settle(voters, nowNanos);
         VoterPolicy.Situation situation = situation(ledger, voters, nowNanos);
+        shortage.look(policy.get(), situation, nowNanos);
         Optional<VoterChange> next = policy.get().next(situation);
         if (next.isPresent()) {
             next.map(VoterChange::id).filter(situation.late()::contains).ifPresent(id -> giveUp(id, nowNanos));
@@ -241,6 +245,7 @@ final class VoterReconciler {
         candidateBackoff.clear();
         catchUpTimer.clear();
         unchanged.clear();
+        shortage.clear();
         waiting.failAll("the leadership was lost meanwhile; ask again");
     }
 
@@ -297,6 +302,7 @@ final class VoterReconciler {
 
     /** One that has its seat is asked again and again, also while it is started anew; that is not counted. */
     private boolean isWilling(VoterId id, Voters voters, Optional<String> objection, long nowNanos) {
+        shortage.onInvited(id, objection);
         objection.ifPresent(why -> {
             if (!voters.isMember(id)) {
                 candidateBackoff.refused(id, nowNanos);

@@ -34,6 +34,7 @@ final class VoterReconcilerTest {
             new ArrayList<>(List.of(sight("b", Duration.ZERO), sight("c", PATIENCE), sight("d", Duration.ZERO)));
     private Function<VoterId, CompletableFuture<Optional<String>>> answers = id -> new CompletableFuture<>();
     private final Set<PeerId> inRollouts = new HashSet<>();
+    private final VoterShortage shortage = new VoterShortage(id -> CompletableFuture.completedFuture(true));
     private final VoterReconciler voterReconciler = new VoterReconciler(
             FakeLedger.id("a"),
             "",
@@ -44,6 +45,7 @@ final class VoterReconcilerTest {
                 invited.add(id);
                 return answers.apply(id);
             },
+            shortage,
             Runnable::run,
             TimeoutScale.NONE);
     private long nowNanos;
@@ -67,6 +69,21 @@ final class VoterReconcilerTest {
                 ledger, new VoterChangeRequest(VoterChangeRequest.Kind.DEMOTE, PeerId.of("c")), nowNanos);
 
         assertThat(demoted).failsWithin(Duration.ZERO).withThrowableThat().withMessageContaining("half of the voters");
+    }
+
+    @Test
+    void shouldReportAShortageOnlyWhileItLeads() {
+        answers = id -> CompletableFuture.completedFuture(Optional.of("its ledger is gone"));
+        ledger.term++;
+        for (int i = 0; i < 4; i++) {
+            tick();
+        }
+        assertThat(shortage.text().orElseThrow()).contains("2 of 3 wanted voters", "d (its ledger is gone)");
+
+        ledger.isLeader = false;
+        tick();
+
+        assertThat(shortage.text()).isEmpty();
     }
 
     @Test

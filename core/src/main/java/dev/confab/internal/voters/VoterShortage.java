@@ -1,0 +1,123 @@
+package dev.confab.internal.voters;
+
+import dev.confab.internal.raft.VoterId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * On the leader: reports that there are fewer voters than wanted although nodes could vote, and why these do not. A node can vote if it
+ * has a data directory, which only it knows, so it is asked. Confined to the node loop, but for {@link #text}.
+ */
+final class VoterShortage {
+
+    /** How long it may last unreported: a node that starts needs the state and an invitation before it votes. */
+    static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
+
+    /** How many nodes are asked with one look. */
+    static final int QUESTIONS_MAX = 32;
+
+    private static final int NAMED_MAX = 5;
+
+    private final Function<VoterId, CompletableFuture<Boolean>> hasDirectory;
+    private final Map<VoterId, CompletableFuture<Boolean>> answers = new HashMap<>();
+    private final CandidateBackoff unanswered = new CandidateBackoff();
+    private final Map<VoterId, String> objections = new HashMap<>();
+    private @Nullable Long sinceNanos;
+    private volatile @Nullable String text;
+
+    /** @param hasDirectory asks a node whether it has a data directory */
+    VoterShortage(Function<VoterId, CompletableFuture<Boolean>> hasDirectory) {
+        this.hasDirectory = hasDirectory;
+    }
+
+    /** Absent while there is no shortage. Thread-safe. */
+    Optional<String> text() {
+        return Optional.ofNullable(text);
+    }
+
+    /** That node was invited; the objection is absent if it agreed. */
+    void onInvited(VoterId node, Optional<String> objection) {
+        objections.compute(node, (id, before) -> objection.orElse(null));
+    }
+
+    void look(VoterPolicy policy, VoterPolicy.Situation now, long nowNanos) {
+        List<VoterPolicy.Peer> spare = VoterPolicy.spare(now);
+        if (!policy.couldGrow(now, spare)) {
+            clear();
+            return;
+        }
+        ask(spare, nowNanos);
+        List<VoterPolicy.Peer> able = spare.stream().filter(this::isAble).toList();
+        if (!policy.couldGrow(now, able) || VoterPolicy.isSeating(now)) {
+            sinceNanos = null;
+            text = null;
+        } else if (sinceNanos == null) {
+            sinceNanos = nowNanos;
+        } else if (nowNanos - sinceNanos >= GRACE_PERIOD.toNanos()) {
+            text = "the cluster has " + policy.countLiving(now) + " of " + policy.target()
+                    + " wanted voters, so fewer failures stop writes; these nodes could vote and do not: "
+                    + describe(able, now);
+        }
+    }
+
+    /** The leadership or the shortage is over. */
+    void clear() {
+        answers.clear();
+        unanswered.clear();
+        objections.clear();
+        sinceNanos = null;
+        text = null;
+    }
+
+    private void ask(List<VoterPolicy.Peer> spare, long nowNanos) {
+        Set<VoterId> there = spare.stream().map(VoterPolicy.Peer::id).collect(Collectors.toSet());
+        answers.keySet().retainAll(there);
+        objections.keySet().retainAll(there);
+        unanswered.keep(there, nowNanos);
+        Map.copyOf(answers).forEach((id, answer) -> {
+            if (answer.isCompletedExceptionally()) {
+                answers.remove(id);
+                unanswered.refused(id, nowNanos);
+            }
+        });
+        there.stream()
+                .filter(id -> !answers.containsKey(id) && !unanswered.isNow(id, nowNanos))
+                .limit(QUESTIONS_MAX)
+                .forEach(id -> answers.put(id, hasDirectory.apply(id)));
+    }
+
+    private boolean isAble(VoterPolicy.Peer peer) {
+        CompletableFuture<Boolean> answer = answers.get(peer.id());
+        return answer != null && answer.isDone() && !answer.isCompletedExceptionally() && answer.join();
+    }
+
+    private String describe(List<VoterPolicy.Peer> able, VoterPolicy.Situation now) {
+        return able.stream()
+                        .map(peer -> peer.id().node() + " (" + reason(peer, now) + ")")
+                        .sorted()
+                        .limit(NAMED_MAX)
+                        .collect(Collectors.joining(", "))
+                + (able.size() > NAMED_MAX ? ", and " + (able.size() - NAMED_MAX) + " more" : "");
+    }
+
+    private String reason(VoterPolicy.Peer peer, VoterPolicy.Situation now) {
+        if (now.inRollouts().contains(peer.id().node())) {
+            return "it has the candidates of a rollout; promote or abort that";
+        } else if (now.late().contains(peer.id())) {
+            return "it does not catch up; check its disk and network";
+        }
+        return objections.getOrDefault(
+                peer.id(),
+                peer.isWilling()
+                        ? "it is not invited until a second node can vote too"
+                        : "it was demoted or too slow; promote it");
+    }
+}
