@@ -6,11 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.rollout.RolloutPhase;
+import dev.confab.rollout.Step;
 import dev.confab.runtime.Recovered;
 import dev.confab.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,6 +93,31 @@ final class RecoverTest {
         Confab again = cluster.start(0).awaitReady(TestCluster.PATIENCE);
         assertThat(again.map("app").get("later")).contains("yes");
         assertThat(again.map("app").get("b")).contains("2");
+    }
+
+    @Test
+    void shouldAbortTheRolloutThatASurvivorHas() {
+        Confab guest = cluster.join("guest");
+        String id = guest.rollout()
+                .put("app", "a", "2")
+                .steps(Step.nodes(1))
+                .paused()
+                .start()
+                .join();
+        await().atMost(TestCluster.PATIENCE)
+                .until(() -> guest.map("app").get("a", "").equals("2"));
+        cluster.stop(1);
+        cluster.stop(2);
+        cluster.stop(0);
+
+        Recovered recovered = Confab.recover(cluster.options(0), SHORT.force());
+        cluster.start(0);
+
+        assertThat(recovered.rollouts()).isEqualTo(Map.of(id, RolloutPhase.ABORTED));
+        assertThat(recovered.describe()).contains("Rollout " + id + " in app was open and is aborted");
+        await().atMost(TestCluster.PATIENCE)
+                .until(() -> guest.map("app").get("a", "").equals("1"));
+        assertThat(guest.rollout(id).status().note()).contains("restored or recovered");
     }
 
     @Test

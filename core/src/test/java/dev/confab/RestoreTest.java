@@ -10,7 +10,11 @@ import dev.confab.history.HistoryRange;
 import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.Outcome;
 import dev.confab.model.Token;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.RolloutPhase;
+import dev.confab.rollout.Step;
 import dev.confab.runtime.Restored;
+import dev.confab.settings.Subject;
 import dev.confab.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,6 +86,56 @@ final class RestoreTest {
         assertThatThrownBy(
                         () -> second.awaitAtLeast(later, Duration.ofSeconds(1)).join())
                 .hasCauseInstanceOf(IndeterminateWriteException.class);
+    }
+
+    /** The node that had the candidates is the one that is restored. */
+    @Test
+    void shouldAbortRolloutsForNodesAndPauseThoseForRequests() {
+        // given
+        Confab before = old.node(0);
+        Confab canary = old.join("canary");
+        before.map("app").put("discount", "5").join();
+        String forNodes = before.rollout()
+                .put("app", "discount", "95")
+                .steps(Step.nodes(1))
+                .start()
+                .join();
+        String forRequests = before.rollout()
+                .put("web", "login", "new")
+                .to(Audience.requests())
+                .steps(Step.percent(100))
+                .start()
+                .join();
+        await().atMost(TestCluster.PATIENCE)
+                .until(() -> canary.map("app").get("discount", "").equals("95"));
+        canary.backup(backup);
+        old.close();
+        ConfabOptions options = ConfabOptions.builder()
+                .cluster("test")
+                .node("canary")
+                .dataDirectory(home.resolve("canary"))
+                .build();
+
+        // when
+        Restored restored = Confab.restore(options, backup);
+        try (Confab node = Confab.start(options)) {
+            String first = node.map("app").get("discount", "");
+            node.sync().join();
+
+            // then
+            assertThat(first).isEqualTo("5");
+            assertThat(restored.rollouts())
+                    .isEqualTo(Map.of(forNodes, RolloutPhase.ABORTED, forRequests, RolloutPhase.PAUSED));
+            assertThat(restored.describe())
+                    .contains(
+                            forNodes + " in app was open and is aborted",
+                            forRequests + " in web was open and is paused");
+            assertThat(node.rollout(forNodes).status().toString()).contains("aborted", "restored or recovered");
+            assertThat(node.rollout(forRequests).status().toString())
+                    .contains("paused, step 1", "restored or recovered");
+            assertThat(node.map("web").setting("login", String.class, "old").get(Subject.of("ann")))
+                    .isEqualTo("new");
+        }
     }
 
     /** Proves that labels are promises of the restored cluster, too: what they mark stays when its history drops the rest. */

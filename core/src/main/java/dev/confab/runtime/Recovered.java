@@ -2,8 +2,11 @@ package dev.confab.runtime;
 
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.node.RecoveryResults;
+import dev.confab.rollout.RolloutPhase;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 
 /**
  * What a recovery found and did, in words an operator can file. Immutable.
@@ -21,6 +24,11 @@ public record Recovered(long epoch, Head kept, Head own, Map<PeerId, Head> heard
         silent = List.copyOf(silent);
     }
 
+    /** The rollouts that were open, by id, with their phase in the new epoch: aborted if for nodes, paused if for requests. */
+    public SortedMap<String, RolloutPhase> rollouts() {
+        return RecoveryResults.ROLLOUTS.of(this).phases();
+    }
+
     /** The whole account in one line. */
     public String describe() {
         return "epoch " + epoch + " begins with revision " + kept.revision() + " (" + kept
@@ -29,6 +37,7 @@ public record Recovered(long epoch, Head kept, Head own, Map<PeerId, Head> heard
                 + ". All revisions up to " + kept.revision() + " of epoch "
                 + kept.epoch().counter()
                 + " are kept; every one above, if any was acknowledged, is lost, and so are writes that a majority goes on to"
-                + " acknowledge where it is alive and cut off";
+                + " acknowledge where it is alive and cut off"
+                + RecoveryResults.ROLLOUTS.of(this).describe();
     }
 }

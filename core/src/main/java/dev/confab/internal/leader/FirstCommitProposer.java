@@ -8,20 +8,25 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Limits;
 import dev.confab.internal.state.Request;
 import dev.confab.internal.state.State;
-import dev.confab.internal.write.BatchFactory;
+import dev.confab.internal.state.rollout.InterruptedRollouts;
 import dev.confab.model.RequestId;
+import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * On the leader: proposes the first commit of a cluster, which gives it its identity, or of a recovered one, which gives it its epoch. It
  * goes straight to the ledger: behind the application's writes it would wait for them, and they for it. A recovered node that has lost its
- * copy waits for a peer that has one. Confined to the node loop.
+ * copy waits for a peer that has one. The same entry of the log stops the {@link InterruptedRollouts}. Confined to the node loop.
  */
 public final class FirstCommitProposer {
+
+    private static final Logger log = LoggerFactory.getLogger(FirstCommitProposer.class);
 
     private final Replica replica;
     private final Limits limits;
@@ -55,24 +60,38 @@ public final class FirstCommitProposer {
 
     /** A part that fails ends the attempt. So does the commit of an earlier attempt whose answer was late. */
     private CompletableFuture<?> propose(Ledger own, long epoch) {
+        State known = replica.state();
+        Epoch next = new Epoch(epoch, random.nextLong());
+        InterruptedRollouts rollouts = InterruptedRollouts.in(known);
+        List<Request> following = rollouts.commands().stream()
+                .map(command -> request(command, "", next, known.revision() + 1))
+                .toList();
         CompletableFuture<?> last = CompletableFuture.completedFuture(null);
-        for (byte[] part : BatchFactory.inParts(request(epoch))) {
+        for (byte[] part : FirstBatches.of(first(known, next), following)) {
             last = last.thenCompose(
                     done -> isMissing(epoch) ? own.propose(part) : CompletableFuture.completedFuture(null));
         }
-        return last;
+        return following.isEmpty()
+                ? last
+                : last.thenRun(() -> log.warn("[{}] epoch {} has begun{}", replica.node(), epoch, rollouts.describe()));
     }
 
-    private Request request(long epoch) {
-        State known = replica.state();
-        boolean isFounded = known.settings().isFounded();
-        Epoch next = new Epoch(epoch, random.nextLong());
-        Command first = isFounded
-                ? new Command.Recover(known, next)
-                : new Command.Found(new UUID(random.nextLong(), random.nextLong()), next, limits, rules.getAsInt());
+    private Request first(State known, Epoch next) {
+        if (known.settings().isFounded()) {
+            return request(new Command.Recover(known, next), "recovered after " + known.head(), Epoch.NONE, 0);
+        }
+        UUID cluster = new UUID(random.nextLong(), random.nextLong());
+        return request(
+                new Command.Found(cluster, next, limits, rules.getAsInt()), "the cluster is founded", Epoch.NONE, 0);
+    }
+
+    private Request request(Command command, String reason, Epoch seenEpoch, long seenRevision) {
         String author = replica.node().name();
-        String reason = isFounded ? "recovered after " + known.head() : "the cluster is founded";
         return new Request(
-                new RequestId(random.nextLong(), 1), Epoch.NONE, 0, new Cause(author, author, reason), first);
+                new RequestId(random.nextLong(), 1),
+                seenEpoch,
+                seenRevision,
+                new Cause(author, author, reason),
+                command);
     }
 }

@@ -29,6 +29,7 @@ public final class ReadPath implements Steppable {
 
         Replica replica = local.replica();
         this.overlay = CandidateOverlay.over(replica.node(), local.readableState());
+        overlay.ignoreBefore(local.identity().epoch());
         this.views = new LayeredViews(overlay::state);
         // Whoever listens is told last: all that can be read shows by then what it hears of.
         overlay.observe(views);

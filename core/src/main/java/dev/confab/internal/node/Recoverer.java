@@ -12,6 +12,8 @@ import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.replica.DiskCopy;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Rules;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.rollout.InterruptedRollouts;
 import dev.confab.runtime.Recovered;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -92,8 +94,11 @@ public final class Recoverer {
             long epoch = Math.max(
                             node.local().identity().epoch(), node.head().epoch().counter())
                     + 1;
-            return new Recovered(
-                    epoch, node.head(), own, node.cluster().peerProgress().heads(), silent);
+            State kept = node.replica().state();
+            Recovered found = new Recovered(
+                    epoch, kept.head(), own, node.cluster().peerProgress().heads(), silent);
+            RecoveryResults.ROLLOUTS.attach(found, InterruptedRollouts.in(kept));
+            return found;
         }
     }
 

@@ -12,6 +12,7 @@ import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.replica.DiskCopy;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.rollout.InterruptedRollouts;
 import dev.confab.runtime.Restored;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -89,6 +90,7 @@ public final class Restorer {
                 .withClusterId(state.settings().clusterId())
                 .withEpoch(epoch));
         Restored restored = new Restored(epoch, state.head(), backup.oldest());
+        RecoveryResults.ROLLOUTS.attach(restored, InterruptedRollouts.in(state));
         log.info("[{}] restored a backup: {}", options.node(), restored.describe());
         return restored;
     }

@@ -20,6 +20,7 @@ public final class CandidateOverlay implements ReadableState, ReplicaObserver {
 
     private final ReadableState source;
     private final ReplicaObservers observers;
+    private long firstEpoch;
     private volatile @Nullable State overlaid; // null while this node has no candidates
 
     private CandidateOverlay(PeerId node, ReadableState source) {
@@ -46,10 +47,17 @@ public final class CandidateOverlay implements ReadableState, ReplicaObserver {
         observers.add(observer);
     }
 
+    /** Takes no candidates for nodes from a state before that epoch: a restore or a recovery is about to abort their rollouts. */
+    public void ignoreBefore(long epoch) {
+        firstEpoch = epoch;
+    }
+
     /** Shows the candidates of that rollout, if it is open. Call it once, and not from an observer. */
     public void take(String id) {
         State before = state();
         Rollouts.findOpen(before, id)
+                .filter(rollout ->
+                        rollout.isForRequests() || before.head().epoch().counter() >= firstEpoch)
                 .map(rollout -> Candidates.of(before.stable(), rollout))
                 .ifPresent(taken -> show(before, Stream.concat(before.candidates().stream(), Stream.of(taken))));
     }
