@@ -1,6 +1,7 @@
 package dev.confab;
 
 import dev.confab.history.Comparison;
+import dev.confab.internal.concurrent.Attachments;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.DryRunEvaluation;
@@ -9,6 +10,7 @@ import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.Outcome;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -32,6 +34,8 @@ public record DryRun(
         Optional<RuntimeException> failure,
         SortedMap<String, Comparison> differences) {
 
+    private static final Attachments<DryRun, List<String>> ABORTED = new Attachments<>(List.of());
+
     public DryRun {
         differences = Collections.unmodifiableSortedMap(new TreeMap<>(differences));
     }
@@ -40,16 +44,27 @@ public record DryRun(
         Optional<Outcome> outcome = dryRunEvaluation.decision() instanceof Decision.Decided decided
                 ? Optional.of(decided.outcome())
                 : Optional.empty();
-        return new DryRun(
+        DryRun dryRun = new DryRun(
                 dryRunEvaluation.before().revision(),
                 outcome,
                 failure(dryRunEvaluation.decision()),
                 differences(dryRunEvaluation));
+        return ABORTED.attach(dryRun, dryRunEvaluation.abortedRollouts());
     }
 
-    /** Returns the same with the differences of another. */
+    /** Returns the same with the differences and the aborted rollouts of another. */
     DryRun withDifferencesOf(DryRun other) {
-        return new DryRun(revision, outcome, failure, other.differences);
+        return ABORTED.attach(
+                new DryRun(revision, outcome, failure, other.differences),
+                isAccepted() ? other.abortedRollouts() : List.of());
+    }
+
+    /**
+     * The ids of the open rollouts that the write would abort, even if it has no {@link #differences}; empty if it would be refused. Of a
+     * write that takes effect later: those that it would abort now.
+     */
+    public List<String> abortedRollouts() {
+        return ABORTED.of(this);
     }
 
     /** Whether the write would be carried out, or need not be. */

@@ -13,7 +13,7 @@ final class Approval {
     private boolean isGiven;
 
     /** @throws RefusedException if it is not to be */
-    void require(ConfabCommand program, Collection<Comparison> differences) {
+    void require(ConfabCommand program, Collection<Comparison> differences, RolloutNotices rollouts) {
         Console console = program.console();
         int keys = Differences.keys(differences);
         boolean isAsked = !isGiven && keys > 1;
@@ -23,6 +23,8 @@ final class Approval {
             console.err().print(Differences.text(differences)); // out is for JSON alone
         }
         if (isAsked) {
+            console.out().flush();
+            console.err().print(rollouts.text());
             ask(console, keys);
         }
     }

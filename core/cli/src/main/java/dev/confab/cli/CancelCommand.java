@@ -25,6 +25,8 @@ final class CancelCommand extends ClusterCommand {
                 .findFirst()
                 .orElseThrow(() -> new RefusedException("nothing of the id " + id + " is pending"));
         return Report.of(
+                confab,
+                pending.namespaces(),
                 await(writeOptions.on(confab.transaction()).cancel(pending).commit()));
     }
 }

@@ -101,6 +101,7 @@ final class ConfabCommand {
     void print(Report report) {
         if (!isJson) {
             console.out().print(report.text());
+            console.out().flush();
             console.err().print(report.complaint());
         } else if (!report.json().isEmpty()) {
             console.out().print(Json.write(report.json()) + "\n");

@@ -42,7 +42,7 @@ final class DiffCommand extends ClusterCommand {
         Comparison difference = other != null
                 ? confab.diff(namespace, other)
                 : pastDifference(confab, new PastMoment(String.valueOf(from)));
-        return Report.done(
+        Report report = Report.done(
                 Differences.text(List.of(difference)),
                 Json.object(
                         "from",
@@ -51,6 +51,7 @@ final class DiffCommand extends ClusterCommand {
                         difference.to(),
                         "changes",
                         Differences.json(List.of(difference))));
+        return report.with(RolloutNotices.of(confab, other == null ? List.of(namespace) : List.of(namespace, other)));
     }
 
     private Comparison pastDifference(Confab confab, PastMoment moment) {

@@ -4,6 +4,7 @@ import dev.confab.Confab;
 import dev.confab.ConfigMap;
 import dev.confab.format.ConfigFormat;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -28,7 +29,10 @@ final class ExportCommand extends ClusterCommand {
 
     @Override
     Report run(Confab confab) {
-        ConfigMap map = confab.map(namespace);
+        return export(confab.map(namespace)).with(RolloutNotices.of(confab, List.of(namespace)));
+    }
+
+    private Report export(ConfigMap map) {
         if (file == null) {
             return Report.done(map.export(format), Json.object("namespace", namespace, "values", map.toMap()));
         }

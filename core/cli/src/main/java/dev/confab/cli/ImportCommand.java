@@ -58,14 +58,16 @@ final class ImportCommand extends ClusterCommand {
         ConfigMap map = writeOptions.on(confab.map(namespace));
         Map<String, String> values = read();
         DryRun dryRun = map.dryRunImport(values, mode);
+        RolloutNotices rollouts = RolloutNotices.of(confab, namespace, dryRun);
         if (isDryRun) {
-            return DryRunReport.of(dryRun, dryRun.differences().values());
+            return DryRunReport.of(dryRun, dryRun.differences().values()).with(rollouts);
         }
         dryRun.failure().ifPresent(failure -> {
             throw failure;
         });
-        approval.require(program(), dryRun.differences().values());
-        return Report.of(await(map.importValues(values, mode)).outcome());
+        approval.require(program(), dryRun.differences().values(), rollouts);
+        return Report.of(
+                confab, namespace, await(map.importValues(values, mode)).outcome());
     }
 
     /** What takes the place of all must not be empty: the file may have been cut off. */

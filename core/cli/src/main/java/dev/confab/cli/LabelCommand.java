@@ -37,7 +37,7 @@ final class LabelCommand extends ClusterCommand {
     @Override
     Report run(Confab confab) {
         ConfigMap map = writeOptions.on(confab.map(namespace));
-        return label == null ? list(map) : Report.of(await(change(confab, map, label)));
+        return label == null ? list(map) : Report.of(confab, namespace, await(change(confab, map, label)));
     }
 
     private static Report list(ConfigMap map) {

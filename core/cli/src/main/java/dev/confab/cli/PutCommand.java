@@ -4,6 +4,7 @@ import dev.confab.Confab;
 import dev.confab.Transaction;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,9 +68,17 @@ final class PutCommand extends ClusterCommand {
         if (version != null) {
             change.ifVersion(namespace, key, version);
         }
-        if (effectiveAt != null) {
-            change.effectiveAt(PastMoment.instant(effectiveAt));
+        if (effectiveAt == null) {
+            return Report.of(confab, namespace, await(change.commit()));
         }
-        return Report.of(await(change.commit()));
+        List<String> aborted =
+                change.effectiveAt(PastMoment.instant(effectiveAt)).dryRun().abortedRollouts();
+        Report scheduled = Report.of(confab, namespace, await(change.commit()));
+        return aborted.isEmpty() || scheduled.exitCode() != ExitCode.DONE
+                ? scheduled
+                : scheduled.with(
+                        "when it takes effect, this aborts rollout " + String.join(", ", aborted)
+                                + " if that is still open\n",
+                        Json.object("abortedRolloutsWhenDue", aborted));
     }
 }

@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.Confab;
+import dev.confab.DryRun;
 import dev.confab.Transaction;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -28,7 +29,8 @@ final class RemoveCommand extends ClusterCommand {
     Report run(Confab confab) {
         Transaction change = writeOptions.on(confab.transaction()).onlyIfChanged();
         keys.forEach(key -> change.remove(namespace, key));
-        approval.require(program(), change.dryRun().differences().values());
-        return Report.of(await(change.commit()));
+        DryRun dryRun = change.dryRun();
+        approval.require(program(), dryRun.differences().values(), RolloutNotices.of(confab, namespace, dryRun));
+        return Report.of(confab, namespace, await(change.commit()));
     }
 }

@@ -1,13 +1,17 @@
 package dev.confab.cli;
 
+import dev.confab.Confab;
 import dev.confab.model.Outcome;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
  * What came of a command. Immutable.
  *
  * @param text for people, with its line breaks
- * @param complaint what is wrong and what to do, also with its line break; empty if all is well
+ * @param complaint for standard error: what is wrong or has to be known, and what to do, also with its line breaks
  * @param json for scripts: what {@link Json} takes; it has both
  */
 record Report(int exitCode, String text, String complaint, Map<String, ?> json) {
@@ -19,8 +23,29 @@ record Report(int exitCode, String text, String complaint, Map<String, ?> json) 
         return new Report(ExitCode.DONE, text, "", json);
     }
 
-    /** What became of a write. */
-    static Report of(Outcome outcome) {
+    /** What became of a write to that namespace, and of its rollouts. */
+    static Report of(Confab confab, String namespace, Outcome outcome) {
+        return of(confab, List.of(namespace), outcome);
+    }
+
+    /** What became of a write to those namespaces, and of their rollouts. */
+    static Report of(Confab confab, Collection<String> namespaces, Outcome outcome) {
+        return of(outcome).with(RolloutNotices.of(confab, namespaces, outcome));
+    }
+
+    /** Adds them to the complaint, so that scripts find the text as it is without rollouts. */
+    Report with(RolloutNotices rollouts) {
+        return with(rollouts.text(), rollouts.json());
+    }
+
+    /** Adds lines to the complaint, and members to the JSON. */
+    Report with(String lines, Map<String, ?> members) {
+        Map<String, Object> all = new LinkedHashMap<>(json);
+        all.putAll(members);
+        return new Report(exitCode, text, complaint + lines, all);
+    }
+
+    private static Report of(Outcome outcome) {
         long revision = outcome.revision();
         if (outcome instanceof Outcome.Committed) {
             return done("committed as revision " + revision + "\n", json("committed", revision));

@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.Confab;
+import dev.confab.DryRun;
 import dev.confab.Rollback;
 import dev.confab.RollbackPreview;
 import java.util.List;
@@ -49,10 +50,13 @@ final class RollbackCommand extends ClusterCommand {
         }
         new PastMoment(moment).choose(rollback::to, rollback::to, rollback::to);
         RollbackPreview preview = rollback.preview();
+        DryRun dryRun = rollback.dryRun();
+        RolloutNotices rollouts = RolloutNotices.of(confab, namespace, dryRun);
         if (isPreview) {
-            return DryRunReport.of(rollback.dryRun(), preview.differences());
+            return DryRunReport.of(dryRun, preview.differences()).with(rollouts);
         }
-        approval.require(program(), preview.differences());
-        return Report.of(await(rollback.ifRevision(preview.revision()).commit()));
+        approval.require(program(), preview.differences(), rollouts);
+        return Report.of(
+                confab, namespace, await(rollback.ifRevision(preview.revision()).commit()));
     }
 }

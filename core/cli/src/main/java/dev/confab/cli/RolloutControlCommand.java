@@ -3,6 +3,7 @@ package dev.confab.cli;
 import dev.confab.Confab;
 import dev.confab.RolloutControl;
 import dev.confab.model.Outcome;
+import dev.confab.rollout.RolloutStatus;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
@@ -27,8 +28,11 @@ abstract class RolloutControlCommand extends ClusterCommand {
     @Override
     final Report run(Confab confab) {
         RolloutControl rollout = confab.rollout(id).as(writeOptions.author()).because(writeOptions.reason());
-        Report written = Report.of(await(action.apply(rollout)));
-        return Report.done(written.text() + SafeText.line(rollout.status().toString()) + "\n", written.json());
+        Outcome outcome = await(action.apply(rollout));
+        RolloutStatus status = rollout.status();
+        Report written = Report.of(confab, status.namespaces(), outcome);
+        String text = written.text() + SafeText.line(status.toString()) + "\n";
+        return new Report(ExitCode.DONE, text, written.complaint(), written.json());
     }
 
     @Command(name = "pause", description = "Holds a rollout at its step.")

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "start",
-        description = "Starts a rollout and prints its id. It goes on without this command.",
+        description = "Starts a rollout, and prints its id and plan. It goes on without this command.",
         footer = {
             "",
             "Examples:",
@@ -68,6 +68,12 @@ final class RolloutStartCommand extends ClusterCommand {
     @Option(names = "--preview", description = "Show what would happen and write nothing.")
     private boolean isPreview;
 
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Accepted as by other commands; this one never asks.")
+    @SuppressWarnings("UnusedVariable")
+    private boolean isApproved;
+
     @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
@@ -88,11 +94,18 @@ final class RolloutStartCommand extends ClusterCommand {
         if (isPaused) {
             rollout.paused();
         }
-        if (isPreview) {
-            return preview(rollout.preview());
-        }
+        RolloutPreview preview = rollout.preview();
+        Report report = isPreview ? preview(preview) : start(rollout, preview.plan());
+        return report.with(RolloutNotices.of(confab, List.of(namespace)));
+    }
+
+    /** Scripts take standard output for the id, so the plan goes to standard error; with JSON only its warnings do. */
+    private Report start(Rollout rollout, List<String> plan) {
         String id = await(rollout.start());
-        return Report.done(id + "\n", Json.object("id", id));
+        plan.stream()
+                .filter(line -> !program().isJson() || line.startsWith("warning: "))
+                .forEach(line -> program().complain(SafeText.line(line)));
+        return Report.done(id + "\n", Json.object("id", id, "plan", plan));
     }
 
     private Audience audience() {

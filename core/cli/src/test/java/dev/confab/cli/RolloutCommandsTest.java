@@ -3,6 +3,9 @@ package dev.confab.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.Step;
+import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -51,5 +54,77 @@ final class RolloutCommandsTest {
         assertThat(shop.run("rollout", "start", "gray/two", "a=1", "--steps", "half")
                         .exitCode())
                 .isEqualTo(ExitCode.WRONG_CALL);
+    }
+
+    @Test
+    void shouldNameTheRolloutThatACommandLeavesOpen() {
+        shop.map("gray/open").put("pool", "5").join();
+        String id = start("gray/open");
+        String abort = "confab rollout abort " + id;
+        String[] replace = {"import", "gray/open", "-", "--format", "properties", "--replace"};
+
+        ShopCluster.Ended imported = shop.pipe("pool=5", replace);
+
+        assertThat(imported.out()).isEqualTo("unchanged: it is so already\n");
+        assertThat(imported.err()).contains("stays open", abort);
+        assertThat(shop.pipe("pool=5", "import", "gray/open", "-", "--format", "properties", "--dry-run", "--json")
+                        .out())
+                .contains("\"openRollouts\":[{\"id\":\"" + id, abort)
+                .doesNotContain("abortedRollouts");
+        assertThat(shop.run(
+                                "put",
+                                "gray/open",
+                                "pool",
+                                "6",
+                                "--at",
+                                Instant.now().plusSeconds(86_400).toString())
+                        .err())
+                .contains(abort, "when it takes effect, this aborts rollout " + id);
+        String scheduled = shop.node().sync().thenApply(done -> shop.node().pending()).join().stream()
+                .filter(pending -> pending.namespaces().contains("gray/open"))
+                .findFirst()
+                .orElseThrow()
+                .id();
+        assertThat(shop.run("pending", "cancel", scheduled).err()).contains(abort);
+        assertThat(shop.run("put", "gray/other", "pool", "6").err()).doesNotContain(id);
+        shop.node().rollout(id).abort("done").join();
+    }
+
+    @Test
+    void shouldNameTheRolloutThatACommandAborts() {
+        String good = "" + shop.map("gray/aborted").put("pool", "5").join().revision();
+        shop.map("gray/aborted").put("other", "1").join();
+        String id = start("gray/aborted");
+
+        assertThat(shop.run("rollback", "gray/aborted", "pool", "--to", good, "--preview")
+                        .err())
+                .contains("this would abort rollout " + id)
+                .doesNotContain("stays open");
+        assertThat(shop.type("n", "remove", "gray/aborted", "pool", "other").err())
+                .containsSubsequence("this would abort rollout " + id, "[y/N]");
+        assertThat(shop.run("put", "gray/aborted", "pool", "5", "--json").out())
+                .contains("\"abortedRollouts\":[{\"id\":\"" + id)
+                .doesNotContain("openRollouts");
+    }
+
+    @Test
+    void shouldPrintThePlanBesideTheIdOfAStart() {
+        ShopCluster.Ended started =
+                shop.run("rollout", "start", "gray/plan", "a=1", "--requests", "--steps", "10%", "--yes");
+
+        assertThat(started.out()).matches("r\\d+\n");
+        assertThat(started.err()).contains("step 1: 10%", "confab rollout abort " + started.out());
+        shop.node().rollout(started.out().strip()).abort("done").join();
+    }
+
+    private static String start(String namespace) {
+        return shop.node()
+                .rollout()
+                .put(namespace, "pool", "0")
+                .to(Audience.requests())
+                .steps(Step.percent(10))
+                .paused()
+                .start()
+                .join();
     }
 }

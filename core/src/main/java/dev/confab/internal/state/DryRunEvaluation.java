@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param decision what would be answered if the command were the next one after that state
  * @param changes what it would change, or change if values had not to keep rules; empty where conditions or limits forbid it
  * @param after where these changes would lead; null where there are none
+ * @param abortedRollouts the ids of the open rollouts that its commit would abort, sorted
  */
 public record DryRunEvaluation(
         State before,
         Decision decision,
         List<Change> changes,
-        @Nullable State after) {
+        @Nullable State after,
+        List<String> abortedRollouts) {
 
     private static final RequestId NOBODY = new RequestId(0, 0);
 
@@ -30,12 +32,16 @@ public record DryRunEvaluation(
         Evaluation evaluation = new Evaluation(state, request, state.time());
         Decision decision = evaluation.applied().decision();
         Commit attempt = evaluation.attempt();
+        Namespace stillOpen = evaluation.after().namespace(SystemNamespaces.ROLLOUTS);
+        List<String> aborted = state.namespace(SystemNamespaces.ROLLOUTS).keys().stream()
+                .filter(id -> stillOpen.value(id) == null)
+                .toList();
         return new DryRunEvaluation(
-                state, decision, attempt == null ? List.of() : attempt.changes(), evaluation.attempted());
+                state, decision, attempt == null ? List.of() : attempt.changes(), evaluation.attempted(), aborted);
     }
 
-    /** Returns the same with another decision. */
+    /** Returns the same with a refusal as its decision. */
     public DryRunEvaluation with(Decision other) {
-        return new DryRunEvaluation(before, other, changes, after);
+        return new DryRunEvaluation(before, other, changes, after, List.of());
     }
 }
