@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -31,7 +33,8 @@ class ReleasedApiTest {
         assertThat(released)
                 .as(
                         "Programs use these members. Restore each as it was; to rename or change one, add the new one beside it "
-                                + "and deprecate the old one with the replacement named")
+                                + "and deprecate the old one with the replacement named. Records, enums, sealed and functional "
+                                + "interfaces must not grow: patterns, switches and lambdas would stop compiling")
                 .filteredOn(line -> !present.contains(line))
                 .isEmpty();
     }
@@ -52,6 +55,7 @@ class ReleasedApiTest {
         }
         return Stream.of(
                         Stream.of("type " + name + " " + kind(type)),
+                        closedParts(type),
                         Arrays.stream(type.getFields())
                                 .map(field -> "field " + name + "." + field.getName() + " "
                                         + field.getType().getTypeName()),
@@ -61,6 +65,39 @@ class ReleasedApiTest {
                                 .map(method -> "method " + name + "." + method.getName() + parameters(method) + " "
                                         + method.getReturnType().getTypeName()))
                 .flatMap(lines -> lines);
+    }
+
+    /** What must not grow. */
+    private static Stream<String> closedParts(Class<?> type) {
+        if (type.isRecord()) {
+            return line(
+                    "components",
+                    type,
+                    Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName));
+        } else if (type.isEnum()) {
+            return line(
+                    "constants",
+                    type,
+                    Arrays.stream(type.getEnumConstants())
+                            .map(each -> ((Enum<?>) each).name())
+                            .sorted());
+        }
+        Stream<String> permits = type.isSealed()
+                ? line(
+                        "permits",
+                        type,
+                        Arrays.stream(type.getPermittedSubclasses())
+                                .map(Class::getName)
+                                .sorted())
+                : Stream.empty();
+        long abstracts = Arrays.stream(type.getMethods())
+                .filter(method -> Modifier.isAbstract(method.getModifiers()))
+                .count();
+        return abstracts == 1 ? Stream.concat(permits, Stream.of("functional " + type.getName())) : permits;
+    }
+
+    private static Stream<String> line(String what, Class<?> type, Stream<String> names) {
+        return Stream.of((what + " " + type.getName() + " " + names.collect(Collectors.joining(","))).strip());
     }
 
     private static String kind(Class<?> type) {

@@ -7,9 +7,14 @@ import dev.confab.history.HistoryRange;
 import dev.confab.history.PastCommit;
 import dev.confab.model.Limit;
 import dev.confab.model.Pending;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.RolloutStatus;
+import dev.confab.rollout.Step;
 import dev.confab.schema.Rule;
 import dev.confab.schema.ValueKind;
 import dev.confab.settings.Default;
+import dev.confab.settings.Setting;
+import dev.confab.settings.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,11 +24,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * What a release leaves behind for those after it: the files of a cluster of one that has some of everything, and a text of what it
- * shows. Uses the API of release 0.1.0 alone: each release can write it, and each later one read it. See {@code released/README.md}.
+ * shows. Uses released API alone, so that the jars of the last release can write it. See {@code released/README.md}.
  */
 final class ReleasedData {
 
@@ -50,6 +56,7 @@ final class ReleasedData {
         Path home = Path.of(arguments[0]);
         try (Confab confab = Confab.start(options(home.resolve("data"))).awaitReady(Duration.ofSeconds(30))) {
             fill(confab);
+            rollOut(confab);
             fillTheLog(confab);
             while (!hasSnapshot(home.resolve("data/ledger"))) {
                 Thread.sleep(100);
@@ -105,6 +112,27 @@ final class ReleasedData {
                 .join();
     }
 
+    /** One is promoted, one stays open. */
+    private static void rollOut(Confab confab) {
+        confab.changeLimit(Limit.VALUE_BYTES, 2 * VALUE_BYTES).join();
+        confab.rollout(startRollout(confab, "checkout.timeout", "250ms"))
+                .promote()
+                .join();
+        startRollout(confab, "login.new", "true");
+    }
+
+    private static String startRollout(Confab confab, String key, String value) {
+        return confab.as("frank")
+                .rollout()
+                .because("OPS-77")
+                .put(ORDERS, key, value)
+                .to(Audience.requests().label("tier", "beta"))
+                .steps(Step.percent(30), Step.percent(60))
+                .paused()
+                .start()
+                .join();
+    }
+
     private static Rule[] rules() {
         return new Rule[] {
             Rule.of("checkout.timeout")
@@ -157,7 +185,23 @@ final class ReleasedData {
                         .get());
         lines.add("" + orders.bind("pool", Pool.class).get());
         lines.add("" + new TreeMap<>(confab.layered(ORDERS, DEFAULTS).toMap()));
+        confab.rollouts().forEach(rollout -> lines.add(describe(rollout)));
+        if (!confab.rollouts().isEmpty()) {
+            lines.add("users with the candidate " + usersWith(orders.setting("login.new", Boolean.class, false)));
+        }
         return String.join("\n", lines) + "\n";
+    }
+
+    private static String describe(RolloutStatus rollout) {
+        return "rollout " + rollout.id() + " " + rollout.phase() + " at " + rollout.step() + " of " + rollout.steps()
+                + " by " + rollout.author() + " because [" + rollout.reason() + "]";
+    }
+
+    private static List<Integer> usersWith(Setting<Boolean> flag) {
+        return IntStream.range(0, 50)
+                .filter(user -> flag.get(Subject.of("user-" + user).with("tier", "beta")))
+                .boxed()
+                .toList();
     }
 
     private static String describe(PastCommit commit) {

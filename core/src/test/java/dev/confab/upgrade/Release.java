@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,14 +25,17 @@ import java.util.stream.Stream;
  */
 record Release(String name, String classPath) {
 
+    /** By which the folders of released jars are named. */
+    private static final Map<String, String> COMMITS = Map.of("0.1.0", "0030dca", "0.2.0", "aeda920");
+
     /** What this test runs with. */
     static Release thisBuild() {
         return new Release("new", System.getProperty("java.class.path"));
     }
 
-    /** The jars of commit 0030dca; skips the test where they are missing. */
-    static Release released() {
-        Path jars = Path.of(System.getProperty("confab.shared", "../shared"), "compat", "0030dca");
+    /** The jars of that released version; skips the test if they are missing. */
+    static Release released(String version) {
+        Path jars = Path.of(System.getProperty("confab.shared", "../shared"), "compat", COMMITS.get(version));
         if (!Files.isDirectory(jars)) {
             System.err.println("SKIPPED, no released jars at " + jars + "; set -Dconfab.shared");
         }

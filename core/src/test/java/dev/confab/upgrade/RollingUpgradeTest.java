@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes with the released jars and nodes of this build are one cluster, and replace each other while it works. */
 @Tag("cluster")
@@ -19,7 +21,6 @@ final class RollingUpgradeTest {
     /** How often the cluster is upgraded and rolled back. */
     private static final int ROUNDS = Integer.getInteger("upgradeRounds", 1);
 
-    private final Release released = Release.released();
     private final Release thisBuild = Release.thisBuild();
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -38,9 +39,11 @@ final class RollingUpgradeTest {
     }
 
     /** Proves that both releases read each other's messages, logs, snapshots and directories. */
-    @Test
-    void shouldLoseNoWriteWhileNodesAreUpgradedAndRolledBack() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"0.1.0", "0.2.0"})
+    void shouldLoseNoWriteWhileNodesAreUpgradedAndRolledBack(String version) throws IOException {
         // given
+        Release released = Release.released(version);
         cluster.start(released, released, released, released);
         cluster.fill();
 
@@ -89,9 +92,11 @@ final class RollingUpgradeTest {
     }
 
     /** Proves that a voter and a follower that are too old for the rules disturb nobody, and take part again once they are upgraded. */
-    @Test
-    void shouldGoOnWithNodesThatAreTooOldForTheRules() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"0.1.0, the ledger failed", "0.2.0, Upgrade it to release 0.3.0"})
+    void shouldGoOnWithNodesThatAreTooOldForTheRules(String version, String problem) throws IOException {
         // given
+        Release released = Release.released(version);
         cluster.start(thisBuild, released, thisBuild, thisBuild);
         assertThat(cluster.node(0).refusal("upgrade-rules")).contains("older are [node-1]");
         cluster.replace(1, thisBuild);
@@ -105,7 +110,7 @@ final class RollingUpgradeTest {
         cluster.replace(voter, released);
 
         // then
-        cluster.awaitProblem(voter, "the ledger failed");
+        cluster.awaitProblem(voter, problem);
         cluster.requireAllAtWork(voter);
         assertThat(cluster.voters()).doesNotContain(follower);
 
