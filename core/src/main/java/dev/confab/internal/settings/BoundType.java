@@ -1,13 +1,16 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.state.KeyGroups;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A record or an interface: its components, each under its name, and how one is made of them. Immutable. */
 final class BoundType implements ComponentReader {
 
     private final List<Component> components;
+    private final List<Spelling> spellings;
     private final Maker maker;
     private final @Nullable Object ownInstance;
 
@@ -43,9 +46,20 @@ final class BoundType implements ComponentReader {
         }
     }
 
+    /** The parts of a key that name a component: one, or one for each word, as an environment variable has them. */
+    private record Spelling(List<String> parts, ComponentReader reader) {
+
+        static Stream<Spelling> of(Component component) {
+            return Stream.of(KeyGroups.uniform(component.name()), KeyNames.asVariable(component.name()))
+                    .distinct()
+                    .map(name -> new Spelling(List.of(name.split("\\.", -1)), component.part()));
+        }
+    }
+
     /** @param ownInstance whose components are the defaults; null where it has none */
     BoundType(List<Component> components, Maker maker, @Nullable Object ownInstance) {
         this.components = List.copyOf(components);
+        this.spellings = components.stream().flatMap(Spelling::of).toList();
         this.maker = maker;
         this.ownInstance = ownInstance;
     }
@@ -99,6 +113,20 @@ final class BoundType implements ComponentReader {
                 values[i] = base == null ? null : component.part().read(below, base, texts);
             }
         }
+    }
+
+    @Override
+    public boolean fits(KeyPath path, int from, boolean withDots) {
+        return spellings.stream()
+                .anyMatch(each -> path.continuesWith(from, each.parts())
+                        && each.reader().fits(path, from + each.parts().size(), withDots));
+    }
+
+    /** Whether that part of the path names a component that has keys below its own. */
+    boolean hasNested(KeyPath path, int part) {
+        return spellings.stream()
+                .anyMatch(each -> path.continuesWith(part, each.parts())
+                        && !(each.reader().unwrapped() instanceof Scalar));
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** How one part of a bound type is read. Immutable. */
@@ -27,6 +28,18 @@ interface ComponentReader {
 
     /** Whether a key decides on it. */
     boolean isSet(String key, ComponentTexts texts);
+
+    /**
+     * Whether it reads a value from a key that has the parts of the path from that one on below its own.
+     *
+     * @param withDots whether names of maps on the way may have dots
+     */
+    boolean fits(KeyPath path, int from, boolean withDots);
+
+    /** What reads the value, if this one only makes it optional. */
+    default ComponentReader unwrapped() {
+        return this;
+    }
 
     /** What its text is decoded as; null where it has keys below its own only. */
     default @Nullable TypeDecoder<?> inline() {
@@ -48,6 +61,11 @@ interface ComponentReader {
         @Override
         public boolean isSet(String key, ComponentTexts texts) {
             return texts.has(key);
+        }
+
+        @Override
+        public boolean fits(KeyPath path, int from, boolean withDots) {
+            return from == path.size();
         }
 
         @Override
@@ -73,6 +91,16 @@ interface ComponentReader {
         @Override
         public boolean isSet(String key, ComponentTexts texts) {
             return element.isSet(key, texts);
+        }
+
+        @Override
+        public boolean fits(KeyPath path, int from, boolean withDots) {
+            return element.fits(path, from, withDots);
+        }
+
+        @Override
+        public ComponentReader unwrapped() {
+            return element;
         }
     }
 
@@ -127,10 +155,17 @@ interface ComponentReader {
                     : Collections.unmodifiableList(elements);
         }
 
+        @Override
+        public boolean fits(KeyPath path, int from, boolean withDots) {
+            return from == path.size()
+                    ? inline != null
+                    : isIndex(path.part(from)) && element.fits(path, from + 1, withDots);
+        }
+
         /** Decimal, without leading zeros. */
         private static boolean isIndex(String name) {
             boolean isNumber = name.length() <= DIGITS_MAX && name.chars().allMatch(c -> c >= '0' && c <= '9');
-            return isNumber && (name.length() == 1 || name.charAt(0) != '0');
+            return isNumber && (name.length() == 1 || (!name.isEmpty() && name.charAt(0) != '0'));
         }
 
         private Collection<?> empty() {
@@ -150,7 +185,8 @@ interface ComponentReader {
             @Nullable TypeDecoder<?> inline) implements ComponentReader {
         @Override
         public @Nullable Object read(String key, @Nullable Object fallback, ComponentTexts texts) {
-            Map<String, String> children = texts.children(key, element instanceof Scalar);
+            Map<String, String> children =
+                    element instanceof Scalar ? texts.children(key, true) : DottedNames.children(this, key, texts);
             if (texts.has(key) && !texts.isHidden(key) && !isFilled(key, children, texts)) {
                 Map<String, String> below = texts.hidesBelow(key) ? Map.of() : children;
                 return Children.inText(key, inline, below, Map.of(), texts);
@@ -167,6 +203,16 @@ interface ComponentReader {
                 }
             });
             return Collections.unmodifiableMap(values);
+        }
+
+        @Override
+        public boolean fits(KeyPath path, int from, boolean withDots) {
+            if (from == path.size()) {
+                return inline != null;
+            }
+            return element instanceof Scalar
+                    || IntStream.rangeClosed(1, withDots ? path.namePartsMax(from) : 1)
+                            .anyMatch(parts -> element.fits(path, from + parts, withDots));
         }
 
         /** One document of a file says that the map is empty, and another fills it. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** What the parts of a type are read from, and where they say what is wrong. Confined to one binding. */
@@ -107,7 +108,8 @@ final class ComponentTexts {
                 : found.stream().filter(one -> KeyNames.isWithin(one, entry)).toList();
     }
 
-    private Collection<String> below(String key) {
+    /** The keys below that one, sorted. */
+    Collection<String> below(String key) {
         Collection<String> found = texts.below(key);
         return entry.isEmpty()
                 ? found
@@ -133,10 +135,17 @@ final class ComponentTexts {
      * @param areTexts whether the children have no children, so that their names may have dots
      */
     Map<String, String> children(String key, boolean areTexts) {
+        return children(
+                key,
+                (found, at) -> areTexts && found.charAt(at) != '[' ? found.length() : KeyNames.endOfName(found, at));
+    }
+
+    /** The same, with a function that says where the name ends that follows an index of a key; -1 leaves the key out. */
+    Map<String, String> children(String key, ToIntBiFunction<String, Integer> endOfName) {
         Map<String, String> children = new LinkedHashMap<>();
         for (String found : below(key)) {
             int at = KeyNames.endOf(found, key);
-            int end = end(found, at + 1, found.charAt(at), areTexts);
+            int end = endOfName.applyAsInt(found, at);
             if (end > at + 1) {
                 String child = found.substring(0, found.charAt(at) == '[' ? end + 1 : end);
                 String other = children.putIfAbsent(found.substring(at + 1, end), child);
@@ -150,16 +159,6 @@ final class ComponentTexts {
             }
         }
         return children;
-    }
-
-    private static int end(String key, int from, char separator, boolean areTexts) {
-        if (separator == '[') {
-            return key.indexOf(']', from);
-        }
-        int dot = areTexts ? -1 : key.indexOf('.', from);
-        int bracket = areTexts ? -1 : key.indexOf('[', from);
-        int first = dot < 0 || bracket < 0 ? Math.max(dot, bracket) : Math.min(dot, bracket);
-        return first < 0 ? key.length() : first;
     }
 
     /** Returns what that makes; null where it throws, which is a fault of the key. */

@@ -50,8 +50,13 @@ final class KeyNames {
         return end;
     }
 
+    /** Where the name ends that follows the dot or bracket at that index; -1 if its bracket stays open. */
+    static int endOfName(String key, int at) {
+        return key.charAt(at) == '[' ? key.indexOf(']', at + 1) : nextName(key, at + 1);
+    }
+
     /** The next dot outside of brackets, or bracket that opens. */
-    private static int nextName(String key, int from) {
+    static int nextName(String key, int from) {
         boolean isInBrackets = from > 0 && key.charAt(from - 1) == '[';
         for (int at = from; at < key.length(); at++) {
             if (!isInBrackets && isSeparator(key.charAt(at))) {
