@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 import dev.confab.internal.schema.Schema;
+import dev.confab.internal.schema.Spellings;
+import dev.confab.internal.schema.ValueChecks;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -163,7 +166,7 @@ class RuleTest {
     void shouldSayWhatAValueHasToBe(String text, String value, String expected) {
         Violations found = new Violations();
 
-        Schema.of(List.of(Rule.parse("key", text))).check("shop", List.of("key"), key -> value, found);
+        check(Schema.of(List.of(Rule.parse("key", text))), List.of("key"), key -> value, found);
 
         assertThat(found.listed())
                 .isEqualTo(
@@ -192,7 +195,7 @@ class RuleTest {
         Violations found = new Violations();
         Rule rule = Rule.compare("r", "l", relation, "r");
 
-        Schema.of(List.of(rule)).check("shop", List.of("r"), Map.of("l", left, "r", right)::get, found);
+        check(Schema.of(List.of(rule)), List.of("r"), Map.of("l", left, "r", right)::get, found);
 
         assertThat(found.isEmpty()).isEqualTo(holds);
     }
@@ -203,7 +206,7 @@ class RuleTest {
         Schema schema =
                 Schema.of(List.of(Rule.parse("*", "max-length=3"), Rule.compare("r", "db.password", "=", "other")));
 
-        schema.check("shop", List.of("db.password", "other"), key -> key + "😀".repeat(100), found);
+        check(schema, List.of("db.password", "other"), key -> key + "😀".repeat(100), found);
 
         assertThat(found.listed())
                 .extracting(Violation::came)
@@ -219,10 +222,15 @@ class RuleTest {
         List<String> keys =
                 java.util.stream.IntStream.range(0, 250).mapToObj(i -> "k" + i).toList();
 
-        Schema.of(List.of(Rule.parse("k*", "type=integer"))).check("shop", keys, key -> "x", found);
+        check(Schema.of(List.of(Rule.parse("k*", "type=integer"))), keys, key -> "x", found);
 
         assertThat(found.count()).isEqualTo(250);
         assertThat(found.listed()).hasSize(Violations.LISTED_MAX);
         assertThat(found.listed().get(99).key()).isEqualTo("k99");
+    }
+
+    private static void check(Schema schema, List<String> keys, UnaryOperator<String> byKey, Violations found) {
+        ValueChecks.Values values = new ValueChecks.Values("shop", byKey, folded -> List.of());
+        new ValueChecks(schema, Spellings.ALL, values, found).checkChanged(keys);
     }
 }

@@ -5,22 +5,18 @@ import dev.confab.schema.JsonSchemaRule;
 import dev.confab.schema.KeyRule;
 import dev.confab.schema.Rule;
 import dev.confab.schema.RuleSyntaxException;
-import dev.confab.schema.Violations;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
- * The rules of a namespace, ready to be checked. Immutable.
+ * The rules of a namespace, and which of them cover a key; {@link ValueChecks} applies them. A rule covers its keys in all {@linkplain
+ * Spellings#folded spellings}, but for those that have a rule of their own. Immutable.
  *
  * <p>What a change costs: a look for its key's own rule and its comparisons, and every pattern, which is tried once for each changed
  * key; {@link #PATTERN_CHARS_MAX} bounds that.
@@ -42,7 +38,10 @@ public final class Schema {
     private final List<Rule> rules;
     private final Map<String, KeyRule> byKey = new HashMap<>();
     private final List<KeyRule> patterns = new ArrayList<>();
-    private final Map<String, List<CrossRule>> crossByKey = new HashMap<>();
+    private final Map<String, List<KeyRule>> byFolded = new HashMap<>();
+    private final Map<String, String> foldedPatterns = new HashMap<>();
+    private final Map<String, List<KeyRule>> patternsByFolded = new HashMap<>();
+    private final Map<String, List<CrossRule>> crossByFolded = new HashMap<>();
     private final Map<String, JsonSchemaRule> jsonSchemas = new HashMap<>();
     private final boolean isLeftToNode;
 
@@ -50,21 +49,27 @@ public final class Schema {
         this.rules = List.copyOf(rules);
         for (Rule rule : rules) {
             if (rule instanceof CrossRule cross) {
-                cross(cross.left()).add(cross);
-                cross(cross.right()).add(cross);
+                listOf(crossByFolded, cross.left()).add(cross);
+                listOf(crossByFolded, cross.right()).add(cross);
             } else if (rule instanceof JsonSchemaRule json) {
                 jsonSchemas.put(json.name(), json);
             } else if (rule instanceof KeyRule ofKeys && ofKeys.isPattern()) {
                 patterns.add(ofKeys);
+                String folded = KeyPattern.folded(ofKeys.target());
+                foldedPatterns.put(ofKeys.target(), folded);
+                patternsByFolded
+                        .computeIfAbsent(folded, any -> new ArrayList<>())
+                        .add(ofKeys);
             } else if (rule instanceof KeyRule ofKey) {
                 byKey.put(ofKey.target(), ofKey);
+                listOf(byFolded, ofKey.target()).add(ofKey);
             }
         }
         this.isLeftToNode = rules.stream().anyMatch(Schema::isLeftToNode);
     }
 
-    private List<CrossRule> cross(String key) {
-        return crossByKey.computeIfAbsent(key, any -> new ArrayList<>());
+    private static <R> List<R> listOf(Map<String, List<R>> index, String key) {
+        return index.computeIfAbsent(Spellings.folded(key), any -> new ArrayList<>());
     }
 
     /** Returns these rules, which are checked in that order. */
@@ -123,52 +128,57 @@ public final class Schema {
     }
 
     /** Returns the rules for values of that key of which something is left to the node. */
-    public List<KeyRule> leftToNodeFor(String key) {
-        if (!isLeftToNode) {
-            return List.of();
-        }
-        List<KeyRule> found = new ArrayList<>();
-        forEachCandidate(key, rule -> {
-            if (rule.isLeftToNode() && rule.isAbout(key)) {
-                found.add(rule);
-            }
-        });
-        return found;
+    public List<KeyRule> leftToNodeFor(String key, Spellings spellings) {
+        return isLeftToNode
+                ? rulesFor(key, spellings).stream()
+                        .filter(KeyRule::isLeftToNode)
+                        .toList()
+                : List.of();
     }
 
-    /**
-     * Adds what a change breaks.
-     *
-     * @param changed the keys that changed, in the order in which violations are told
-     * @param after the values as the change leaves them; null for keys that are not there
-     */
-    public void check(
-            String namespace, Collection<String> changed, UnaryOperator<@Nullable String> after, Violations into) {
-        Set<CrossRule> touched = new LinkedHashSet<>();
-        for (String key : changed) {
-            List<String> alone = List.of(key);
-            forEachCandidate(key, rule -> rule.checkAll(namespace, alone, after, into));
-            touched.addAll(crossByKey.getOrDefault(key, List.of()));
-        }
-        touched.forEach(rule -> rule.checkAll(namespace, List.of(), after, into));
+    /** The rules that cover that key: those about one key, then the patterns. */
+    List<KeyRule> rulesFor(String key, Spellings spellings) {
+        String words = Spellings.foldedWords(key);
+        return Stream.concat(byFolded.getOrDefault(Spellings.dotted(words), List.of()).stream(), patterns.stream())
+                .filter(rule -> covers(rule, key, words, spellings))
+                .toList();
     }
 
-    /**
-     * Adds what is broken already.
-     *
-     * @param keys all there are, sorted
-     */
-    public void checkAll(String namespace, List<String> keys, UnaryOperator<@Nullable String> values, Violations into) {
-        rules.forEach(rule -> rule.checkAll(namespace, keys, values, into));
+    /** Whether that rule of this schema covers the key. */
+    public boolean covers(KeyRule rule, String key, Spellings spellings) {
+        return covers(rule, key, Spellings.foldedWords(key), spellings);
     }
 
-    /** The key's own rule, and every pattern, whether the key fits it or not. */
-    private void forEachCandidate(String key, Consumer<KeyRule> action) {
-        KeyRule own = byKey.get(key);
-        if (own != null) {
-            action.accept(own);
+    private boolean covers(KeyRule rule, String key, String words, Spellings spellings) {
+        boolean isExact = rule.isAbout(key);
+        return spellings.includes(isExact) && (isExact || coversOtherSpelling(rule, key, words));
+    }
+
+    /** Of the patterns {@code *.MW} and {@code *.mW}, each is the own rule of the keys that it spells alike. */
+    private boolean coversOtherSpelling(KeyRule rule, String key, String words) {
+        String folded = foldedPatterns.get(rule.target());
+        if (folded == null) {
+            return isSpellingOf(key, rule.target());
         }
-        patterns.forEach(action);
+        return KeyPattern.matchesFolded(folded, words)
+                && !byKey.containsKey(key)
+                && patternsByFolded.getOrDefault(folded, List.of()).stream().noneMatch(twin -> twin.isAbout(key));
+    }
+
+    /** Whether a key counts as the one that a rule names. */
+    boolean isSpellingOf(String key, String name) {
+        return key.equals(name)
+                || (!byKey.containsKey(key) && Spellings.folded(key).equals(Spellings.folded(name)));
+    }
+
+    /** Whether a comparison or a rule about one key names a key of that folded form. */
+    boolean names(String folded) {
+        return byFolded.containsKey(folded) || crossByFolded.containsKey(folded);
+    }
+
+    /** The comparisons that name that key in any spelling. */
+    List<CrossRule> comparisonsLike(String key) {
+        return crossByFolded.isEmpty() ? List.of() : crossByFolded.getOrDefault(Spellings.folded(key), List.of());
     }
 
     private static boolean isLeftToNode(Rule rule) {

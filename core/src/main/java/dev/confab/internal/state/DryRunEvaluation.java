@@ -1,6 +1,8 @@
 package dev.confab.internal.state;
 
+import dev.confab.internal.schema.Spellings;
 import dev.confab.model.RequestId;
+import dev.confab.schema.Violations;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,13 @@ public record DryRunEvaluation(
                 .toList();
         return new DryRunEvaluation(
                 state, decision, attempt == null ? List.of() : attempt.changes(), evaluation.attempted(), aborted);
+    }
+
+    /** Adds what the changes of that command break and voters do not see: other spellings, before {@link Rules#SPELLINGS}. */
+    public void addUnseenViolations(Command command, Violations into) {
+        if (after != null && Rules.checkedSpellings(before) == Spellings.EXACT) {
+            SchemaChecks.checkOtherSpellings(before, after, changes, command, into);
+        }
     }
 
     /** Returns the same with a refusal as its decision. */

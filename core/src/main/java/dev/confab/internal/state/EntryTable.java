@@ -117,6 +117,10 @@ public final class EntryTable {
         return size == 0 ? RelatedKeys.NONE : known.relatives(this);
     }
 
+    RelatedKeys foldedKeys() {
+        return size == 0 ? RelatedKeys.NONE : known.folded(this);
+    }
+
     /** Returns a table with those entries added or replaced; null removes. */
     public EntryTable with(Map<String, ? extends @Nullable VersionedValue> changes) {
         Set<String> cameOrWent = new HashSet<>();

@@ -1,5 +1,6 @@
 package dev.confab.internal.state;
 
+import dev.confab.internal.schema.Spellings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,6 +25,7 @@ final class KeyLookupCache {
 
     private final Map<String, NavigableMap<String, List<String>>> byTop = new ConcurrentHashMap<>();
     private volatile @Nullable RelatedKeys relatedKeys;
+    private volatile @Nullable RelatedKeys foldedKeys;
     private final AtomicInteger scans = new AtomicInteger();
     private volatile @Nullable List<String> sorted;
 
@@ -50,7 +52,16 @@ final class KeyLookupCache {
     RelatedKeys relatives(EntryTable table) {
         RelatedKeys known = relatedKeys;
         if (known == null) {
-            relatedKeys = known = RelatedKeys.of(table);
+            relatedKeys = known = RelatedKeys.of(table, RelatedKeys::root);
+        }
+        return known;
+    }
+
+    /** Which keys of the table a rule takes for the same. The first call costs time in proportion to all keys. */
+    RelatedKeys folded(EntryTable table) {
+        RelatedKeys known = foldedKeys;
+        if (known == null) {
+            foldedKeys = known = RelatedKeys.of(table, Spellings::folded);
         }
         return known;
     }
@@ -72,6 +83,8 @@ final class KeyLookupCache {
         KeyLookupCache after = new KeyLookupCache();
         RelatedKeys known = relatedKeys;
         after.relatedKeys = known == null ? null : known.after(cameOrWent);
+        RelatedKeys folded = foldedKeys;
+        after.foldedKeys = folded == null ? null : folded.after(cameOrWent);
         if (!byTop.isEmpty()) {
             after.byTop.putAll(byTop);
             after.byTop.remove("");

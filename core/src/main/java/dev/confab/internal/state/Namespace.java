@@ -1,6 +1,7 @@
 package dev.confab.internal.state;
 
 import dev.confab.internal.schema.Schema;
+import dev.confab.internal.schema.Spellings;
 import dev.confab.model.Condition;
 import dev.confab.model.VersionedValue;
 import java.util.ArrayList;
@@ -136,7 +137,15 @@ public final class Namespace {
 
     /** Returns the keys of that root, among which are all that may mean the same as one of them. */
     public List<String> related(String root) {
-        List<String> others = values.relatedKeys().of(root);
+        return withRoot(root, values.relatedKeys().of(root));
+    }
+
+    /** Returns the keys whose {@linkplain Spellings#folded folded} form is that. */
+    public List<String> keysByFolded(String folded) {
+        return withRoot(folded, values.foldedKeys().of(folded));
+    }
+
+    private List<String> withRoot(String root, List<String> others) {
         if (values.value(root) == null) {
             return others;
         }

@@ -6,26 +6,28 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
- * The keys of a table that may mean the same as others, by what they have in common: the {@linkplain KeyGroups#uniform uniform}
- * form up to its first number. So all keys of a group have one root. Most keys are their own root and are not entered, for a table
- * finds them by it. Immutable.
+ * The keys of a table that may mean the same as others, by what they have in common: their root. Most keys are their own root and are
+ * not entered, for a table finds them by it. Immutable.
  */
 final class RelatedKeys {
 
-    static final RelatedKeys NONE = new RelatedKeys(PersistentMap.empty());
+    static final RelatedKeys NONE = new RelatedKeys(RelatedKeys::root, PersistentMap.empty());
 
+    private final UnaryOperator<String> rootOf;
     private final PersistentMap<List<String>> byRoot;
 
-    private RelatedKeys(PersistentMap<List<String>> byRoot) {
+    private RelatedKeys(UnaryOperator<String> rootOf, PersistentMap<List<String>> byRoot) {
+        this.rootOf = rootOf;
         this.byRoot = byRoot;
     }
 
-    static RelatedKeys of(EntryTable table) {
+    static RelatedKeys of(EntryTable table, UnaryOperator<String> rootOf) {
         Map<String, Set<String>> found = new HashMap<>();
         table.forEachKey(key -> {
-            String root = root(key);
+            String root = rootOf.apply(key);
             if (!root.equals(key)) {
                 found.computeIfAbsent(root, absent -> new TreeSet<>()).add(key);
             }
@@ -33,10 +35,10 @@ final class RelatedKeys {
         PersistentMap.Edit<List<String>> byRoot =
                 PersistentMap.<List<String>>empty().edit();
         found.forEach((root, keys) -> byRoot.put(root, List.copyOf(keys)));
-        return new RelatedKeys(byRoot.build());
+        return new RelatedKeys(rootOf, byRoot.build());
     }
 
-    /** What all keys have in common that may mean the same as this one. */
+    /** The root that all keys of a group have: the {@linkplain KeyGroups#uniform uniform} form up to its first number. */
     static String root(String key) {
         return rootOfUniform(KeyGroups.uniform(key));
     }
@@ -64,7 +66,7 @@ final class RelatedKeys {
     RelatedKeys after(Set<String> cameOrWent) {
         Map<String, Set<String>> changed = new HashMap<>();
         for (String key : cameOrWent) {
-            String root = root(key);
+            String root = rootOf.apply(key);
             if (!root.equals(key)) {
                 Set<String> keys = changed.computeIfAbsent(root, absent -> new TreeSet<>(of(root)));
                 if (!keys.remove(key)) {
@@ -83,6 +85,6 @@ final class RelatedKeys {
                 next.put(root, List.copyOf(keys));
             }
         });
-        return new RelatedKeys(next.build());
+        return new RelatedKeys(rootOf, next.build());
     }
 }

@@ -1,6 +1,7 @@
 package dev.confab.internal.state;
 
 import dev.confab.internal.gossip.wire.SupportedRules;
+import dev.confab.internal.schema.Spellings;
 
 /**
  * The versions of the rules by which voters decide. All voters of a cluster apply the same ones, whatever their releases: {@link
@@ -38,6 +39,11 @@ public final class Rules {
         if (!areKnown(version)) {
             throw new NewerRulesException(what, version);
         }
+    }
+
+    /** The spellings of keys that the voters of that cluster check. */
+    public static Spellings checkedSpellings(State state) {
+        return state.settings().version() >= SPELLINGS ? Spellings.ALL : Spellings.EXACT;
     }
 
     /** Whether a voter of this release can go on in a cluster of those rules. */

@@ -1,6 +1,8 @@
 package dev.confab.internal.state;
 
 import dev.confab.internal.schema.Schema;
+import dev.confab.internal.schema.Spellings;
+import dev.confab.internal.schema.ValueChecks;
 import dev.confab.model.Condition;
 import dev.confab.schema.JsonSchemaRule;
 import dev.confab.schema.KeyRule;
@@ -30,9 +32,17 @@ final class SchemaChecks {
     private final boolean isForced;
     private final boolean wasLookedAt; // when it was scheduled, or when its rollout started
     private final SortedMap<String, SortedSet<String>> changed = new TreeMap<>();
-    private final Violations found = new Violations();
+    private final Spellings spellings;
+    private final Violations found;
 
     SchemaChecks(State before, State after, List<Change> changes, Command command) {
+        this(before, after, changes, command, Rules.checkedSpellings(before), new Violations());
+    }
+
+    private SchemaChecks(
+            State before, State after, List<Change> changes, Command command, Spellings spellings, Violations found) {
+        this.spellings = spellings;
+        this.found = found;
         this.before = before;
         this.after = after;
         this.looks = command instanceof Command.Checked checked ? checked.looks() : List.of();
@@ -46,6 +56,12 @@ final class SchemaChecks {
                         .add(change.key());
             }
         }
+    }
+
+    /** Adds what the changes break in other spellings than those of the rules. */
+    static void checkOtherSpellings(State before, State after, List<Change> changes, Command command, Violations into) {
+        SchemaChecks checks = new SchemaChecks(before, after, changes, command, Spellings.OTHERS, into);
+        checks.changed.forEach(checks::checkValues);
     }
 
     /** Whether it has rules, or holds them. */
@@ -89,7 +105,7 @@ final class SchemaChecks {
         return schema.isLeftToNode()
                 && keys.stream()
                         .anyMatch(key -> values.value(key) != null
-                                && !schema.leftToNodeFor(key).isEmpty());
+                                && !schema.leftToNodeFor(key, spellings).isEmpty());
     }
 
     /** Against the values as they are; where a JSON Schema is in two places, its text and its name, against the other place too. */
@@ -105,17 +121,29 @@ final class SchemaChecks {
     }
 
     private void check(String namespace, SortedSet<String> keys) {
+        if (SystemNamespaces.ruledBy(namespace) != null) {
+            keys.forEach(target -> checkSyntax(namespace, target));
+            checkNames(namespace, keys);
+            checkSize(namespace);
+        }
+        checkValues(namespace, keys);
+    }
+
+    private void checkValues(String namespace, SortedSet<String> keys) {
         String ruled = SystemNamespaces.ruledBy(namespace);
         if (ruled == null) {
-            after.schemaOf(namespace).check(namespace, keys, after.namespace(namespace)::value, found);
-            return;
+            valueChecks(after.schemaOf(namespace), namespace).checkChanged(keys);
+        } else if (!isForced) {
+            checkPresent(namespace, ruled, rules(namespace, keys));
         }
-        keys.forEach(target -> checkSyntax(namespace, target));
-        checkNames(namespace, keys);
-        checkSize(namespace);
-        if (!isForced) {
-            checkPresent(ruled, rules(namespace, keys));
-        }
+    }
+
+    /** The index of spellings is built in the state that lives on: a writing node drops the one that it has tried. */
+    private ValueChecks valueChecks(Schema schema, String namespace) {
+        Namespace indexed = (spellings == Spellings.OTHERS ? before : after).namespace(namespace);
+        ValueChecks.Values values =
+                new ValueChecks.Values(namespace, after.namespace(namespace)::value, indexed::keysByFolded);
+        return new ValueChecks(schema, spellings, values, found);
     }
 
     private void checkSyntax(String namespace, String target) {
@@ -173,11 +201,20 @@ final class SchemaChecks {
         found.add(new Violation(namespace, "*", "*", expected, Integer.toString(came)));
     }
 
-    /** Rules that stay as they are were checked, or forced, when they came. */
-    private void checkPresent(String ruled, Schema rules) {
-        Namespace values = after.namespace(ruled);
-        boolean needsAll = rules.patternChars() > 0;
-        rules.checkAll(ruled, needsAll ? values.values().sortedKeys() : List.of(), values::value, found);
+    /**
+     * Rules that stay as they are were checked, or forced, when they came. One that is set again as it was may be older than the check of
+     * other spellings, so values in those do not stand against it.
+     */
+    private void checkPresent(String namespace, String ruled, Schema rules) {
+        List<String> keys =
+                rules.patternChars() > 0 ? after.namespace(ruled).values().sortedKeys() : List.of();
+        ValueChecks checks = valueChecks(after.namespace(namespace).schema(), ruled);
+        for (Rule rule : rules.rules()) {
+            boolean isAsItWas = rule.text().equals(before.namespace(namespace).value(rule.target()));
+            if (!isAsItWas || spellings != Spellings.OTHERS) {
+                checks.checkPresent(rule, keys, isAsItWas ? Spellings.EXACT : spellings);
+            }
+        }
     }
 
     /** The rules that have these targets now and can be read. */

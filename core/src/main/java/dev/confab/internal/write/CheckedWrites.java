@@ -60,7 +60,8 @@ public final class CheckedWrites {
         boolean hasValues = asked instanceof Command.Update
                 || asked instanceof Command.Assign
                 || asked instanceof Command.Schedule
-                || asked instanceof Command.StartRollout;
+                || asked instanceof Command.StartRollout
+                || asked instanceof Command.ControlRollout;
         CompletableFuture<Outcome> written =
                 hasValues ? check(author, reason, command, deadline) : writer.write(author, reason, command, deadline);
         return totals.counted(written, nanoTime);
@@ -84,12 +85,7 @@ public final class CheckedWrites {
 
     /** What present values break by present rules. */
     public Violations breaches(String namespace) {
-        State state = replica.state();
-        Violations found = new Violations();
-        List<String> keys = List.copyOf(state.namespace(namespace).keys());
-        state.schemaOf(namespace).checkAll(namespace, keys, state.namespace(namespace)::value, found);
-        checks.checkPresent(namespace, state, found);
-        return found;
+        return checks.breaches(namespace, replica.state());
     }
 
     private DryRunEvaluation rehearse(State state, Cause cause, Command command) {

@@ -1,6 +1,8 @@
 package dev.confab.internal.write;
 
 import dev.confab.internal.schema.Schema;
+import dev.confab.internal.schema.Spellings;
+import dev.confab.internal.schema.ValueChecks;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Change;
@@ -8,6 +10,7 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.validation.JsonFault;
@@ -26,7 +29,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The rules that voters leave to the node that writes: regular expressions, JSON Schema. Thread-safe; called by whoever writes. */
+/**
+ * What voters leave to the node that writes: regular expressions, JSON Schema, and before {@link Rules#SPELLINGS} all rules for other
+ * spellings of their keys. Thread-safe; called by whoever writes.
+ */
 public final class NodeChecks {
 
     private final RuleCache ruleCache = new RuleCache();
@@ -40,11 +46,14 @@ public final class NodeChecks {
 
     /** Looks at what the command would change in that state, and at nothing where no such rule is about it. */
     Look look(State state, Cause cause, Command command) {
+        if (command instanceof Command.ControlRollout control) {
+            return new Look(command, violationsOf(control, state, cause));
+        }
         if (!isConcerned(state, command)) {
             return new Look(command, new Violations());
         }
         if (command instanceof Command.Schedule schedule) {
-            return new Look(command, violationsOf(schedule, state));
+            return new Look(command, violationsOf(schedule, state, cause));
         }
         boolean isForced = Command.Checked.isForced(command);
         Command seen = Command.Checked.unwrapped(command);
@@ -53,6 +62,7 @@ public final class NodeChecks {
         Looking looking = new Looking(state, after == null ? state : after, isForced);
         dryRunEvaluation.changes().forEach(looking::at);
         looking.atRules();
+        dryRunEvaluation.addUnseenViolations(command, looking.found);
         if (seen instanceof Command.Assign assign && after != null) {
             assign.assignments().forEach(looking::atEqual);
         }
@@ -60,30 +70,58 @@ public final class NodeChecks {
     }
 
     /** What is scheduled meets these rules as they are now, for no node looks at it when its time has come. */
-    private Violations violationsOf(Command.Schedule schedule, State state) {
+    private Violations violationsOf(Command.Schedule schedule, State state, Cause cause) {
         Looking looking = new Looking(state, state, false);
         for (Operation operation : schedule.operations()) {
             if (operation instanceof Operation.Put put) {
-                looking.atValue(put.namespace(), put.key(), put.value());
+                looking.atValue(put.namespace(), put.key(), put.value(), Spellings.ALL);
+            }
+        }
+        if (Rules.checkedSpellings(state) == Spellings.EXACT) {
+            Command now = new Command.Update(List.of(), schedule.operations(), false);
+            DryRunEvaluation.of(state, cause, now).addUnseenViolations(now, looking.found);
+        }
+        return looking.found;
+    }
+
+    /** Voters that check exact spellings only do not abort a rollout when a rule comes that its candidates break in another. */
+    private Violations violationsOf(Command.ControlRollout control, State state, Cause cause) {
+        Looking looking = new Looking(state, state, false);
+        if (Rules.checkedSpellings(state) == Spellings.EXACT) {
+            DryRunEvaluation promotion = DryRunEvaluation.of(state, cause, control);
+            promotion.addUnseenViolations(control, looking.found);
+            for (Change change : promotion.changes()) {
+                change.value()
+                        .ifPresent(value -> looking.atValue(change.namespace(), change.key(), value, Spellings.OTHERS));
             }
         }
         return looking.found;
     }
 
-    /** Adds the present values of a namespace that do not fit. */
-    void checkPresent(String namespace, State state, Violations into) {
+    /** What present values break by present rules, whoever checks them. */
+    Violations breaches(String namespace, State state) {
+        Violations found = new Violations();
+        Schema schema = state.schemaOf(namespace);
+        Namespace present = state.namespace(namespace);
+        List<String> keys = List.copyOf(present.keys());
+        ValueChecks checks = new ValueChecks(
+                schema, Spellings.ALL, new ValueChecks.Values(namespace, present::value, present::keysByFolded), found);
+        schema.rules().forEach(rule -> checks.checkPresent(rule, keys, Spellings.ALL));
         RuleChecker ruleChecker = new RuleChecker(ruleCache);
-        for (Rule rule : state.schemaOf(namespace).rules()) {
+        for (Rule rule : schema.rules()) {
             if (rule instanceof KeyRule ofKeys && ofKeys.isLeftToNode()) {
-                ruleChecker.present(ofKeys, namespace, state, into);
+                ruleChecker.present(ofKeys, namespace, state, Spellings.ALL, found);
             }
         }
+        return found;
     }
 
     private static boolean isConcerned(State state, Command command) {
+        boolean checksSpellings = Rules.checkedSpellings(state) == Spellings.EXACT;
         return namespaces(Command.Checked.unwrapped(command)).stream()
                 .anyMatch(namespace -> SystemNamespaces.ruledBy(namespace) != null
-                        || state.schemaOf(namespace).isLeftToNode());
+                        || state.schemaOf(namespace).isLeftToNode()
+                        || (checksSpellings && !state.schemaOf(namespace).isEmpty()));
     }
 
     private static Set<String> namespaces(Command command) {
@@ -120,15 +158,15 @@ public final class NodeChecks {
         private void at(Change change) {
             String ruled = SystemNamespaces.ruledBy(change.namespace());
             if (ruled == null) {
-                change.value().ifPresent(value -> atValue(change.namespace(), change.key(), value));
+                change.value().ifPresent(value -> atValue(change.namespace(), change.key(), value, Spellings.ALL));
                 return;
             }
             newRules.computeIfAbsent(ruled, any -> new TreeSet<>()).add(change.key());
         }
 
-        private void atValue(String namespace, String key, String value) {
+        private void atValue(String namespace, String key, String value, Spellings spellings) {
             Schema schema = after.schemaOf(namespace);
-            for (KeyRule rule : schema.leftToNodeFor(key)) {
+            for (KeyRule rule : schema.leftToNodeFor(key, spellings)) {
                 mustStay(SystemNamespaces.schema(namespace));
                 ruleChecker.value(new RuleChecker.Target(namespace, key), rule, schema, value, found);
             }
@@ -168,9 +206,21 @@ public final class NodeChecks {
                 mustStay(ruled);
                 rule.jsonSchema().ifPresent(name -> mustStay(SystemNamespaces.schema(ruled)));
                 if (rule.jsonSchema().isEmpty() || isJudge(ruled, rule)) {
-                    ruleChecker.present(rule, ruled, after, found);
+                    ruleChecker.present(
+                            rule, ruled, after, isAsItWas(ruled, rule) ? Spellings.EXACT : Spellings.ALL, found);
                 }
             }
+        }
+
+        /** A rule that is set again may be older than the check of other spellings, so values in those do not stand against it. */
+        private boolean isAsItWas(String ruled, KeyRule rule) {
+            Schema earlier = before.schemaOf(ruled);
+            return rule.text()
+                            .equals(before.namespace(SystemNamespaces.schema(ruled))
+                                    .value(rule.target()))
+                    && rule.jsonSchema()
+                            .flatMap(earlier::jsonSchema)
+                            .equals(rule.jsonSchema().flatMap(after.schemaOf(ruled)::jsonSchema));
         }
 
         /** Not a JSON Schema that is missing, or that comes and is none: that is told once, and not for each value. */
@@ -194,7 +244,7 @@ public final class NodeChecks {
             Violations equal = new Violations();
             assignment.values().forEach((key, value) -> {
                 if (value != null && value.equals(values.value(key))) {
-                    schema.leftToNodeFor(key)
+                    schema.leftToNodeFor(key, Spellings.ALL)
                             .forEach(rule -> ruleChecker.value(
                                     new RuleChecker.Target(namespace, key), rule, schema, value, equal));
                 }

@@ -1,6 +1,7 @@
 package dev.confab.internal.write;
 
 import dev.confab.internal.schema.Schema;
+import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.state.State;
 import dev.confab.internal.validation.JsonFault;
 import dev.confab.internal.validation.ValidationBudget;
@@ -26,14 +27,14 @@ final class RuleChecker {
     record Target(String namespace, String key) {}
 
     /** Adds the present values that do not fit that rule. */
-    void present(KeyRule rule, String namespace, State state, Violations into) {
+    void present(KeyRule rule, String namespace, State state, Spellings spellings, Violations into) {
+        Schema schema = state.schemaOf(namespace);
         SortedMap<String, String> values = new TreeMap<>();
         state.namespace(namespace).forEach((key, value) -> {
-            if (rule.isAbout(key)) {
+            if (schema.covers(rule, key, spellings)) {
                 values.put(key, value.value());
             }
         });
-        Schema schema = state.schemaOf(namespace);
         values.forEach((key, value) -> value(new Target(namespace, key), rule, schema, value, into));
     }
 

@@ -12,6 +12,7 @@ import dev.confab.schema.Rule;
 import dev.confab.schema.ValueKind;
 import dev.confab.schema.Violation;
 import dev.confab.schema.Violations;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +79,39 @@ class SchemaChecksTest {
         assertThat(violations(both)).extracting(Violation::key).contains("a");
         assertThat(fits.commit()).isNotNull();
         assertThat(freed.commit()).isNotNull();
+    }
+
+    @Test
+    void shouldCheckOtherSpellingsFromTheFourthRulesOn() {
+        // given
+        rule("max-size", "type=integer max=100");
+        Instant due = Client.NOON.plusSeconds(3600);
+        client.send(new Command.UpgradeRules(3));
+        client.send(new Command.Schedule(List.of(), List.of(put("MAX_SIZE", "5000")), due));
+
+        // when
+        Applied before = client.put("maxSize", "5000");
+        client.send(new Command.UpgradeRules(4));
+        Applied after = client.put("maxSize", "6000");
+        Applied scheduled = client.sendAt(due, new Command.Tick());
+
+        // then
+        assertThat(before.commit()).isNotNull();
+        assertThat(violations(after)).extracting(Violation::key).containsExactly("maxSize");
+        assertThat(scheduled.commit()).as("drops it").isNotNull();
+        assertThat(client.shop().toMap()).isEqualTo(Map.of("maxSize", "5000"));
+    }
+
+    @Test
+    void shouldCompareAValueWithALimitedNumberOfSpellings() {
+        client.send(new Command.UpgradeRules(4));
+        rule("rule:pool", "min <= max");
+        for (int dashes = 0; dashes < 20; dashes++) {
+            client.put("max" + "-".repeat(dashes), "1");
+        }
+
+        assertThat(((Decision.Invalid) client.put("min", "2").decision()).count())
+                .isEqualTo(16);
     }
 
     @Test

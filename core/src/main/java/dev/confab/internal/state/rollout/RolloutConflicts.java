@@ -1,10 +1,12 @@
 package dev.confab.internal.state.rollout;
 
 import dev.confab.internal.schema.Schema;
+import dev.confab.internal.schema.ValueChecks;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.NameRules;
 import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.ImportMode;
@@ -80,11 +82,10 @@ public final class RolloutConflicts {
         }
         Map<String, @Nullable String> candidates = Rollouts.candidates(after, namespace);
         Violations found = new Violations();
-        schema.check(
-                namespace,
-                candidates.keySet(),
-                key -> candidates.getOrDefault(key, after.namespace(namespace).value(key)),
-                found);
+        Namespace stable = after.namespace(namespace);
+        ValueChecks.Values values = new ValueChecks.Values(
+                namespace, key -> candidates.getOrDefault(key, stable.value(key)), stable::keysByFolded);
+        new ValueChecks(schema, Rules.checkedSpellings(after), values, found).checkChanged(candidates.keySet());
         if (!found.isEmpty()) {
             reasonsByNamespace.putIfAbsent(
                     namespace,
@@ -96,11 +97,12 @@ public final class RolloutConflicts {
         }
     }
 
-    /** Such rules are checked by the node that writes a value, and that was before they changed. */
-    private static boolean hasUncheckedRule(Schema schema, String key, Set<String> changedRules) {
-        return schema.leftToNodeFor(key).stream()
+    /** Such rules are checked by the node that writes a value, and that was before they changed, or before the key lost its own. */
+    private boolean hasUncheckedRule(Schema schema, String key, Set<String> changedRules) {
+        return schema.leftToNodeFor(key, Rules.checkedSpellings(after)).stream()
                 .anyMatch(rule -> changedRules.contains(rule.target())
-                        || changedRules.stream().anyMatch(rule::isJudgedBy));
+                        || changedRules.stream().anyMatch(rule::isJudgedBy)
+                        || (!rule.isAbout(key) && changedRules.contains(key)));
     }
 
     /** The changes that abort them; empty if there is no conflict. */

@@ -1,0 +1,31 @@
+package dev.confab.internal.schema;
+
+/** Which spellings of their keys rules are applied to. */
+public enum Spellings {
+    /** Only as the rule writes them: what voters check before version 4 of the cluster's rules. */
+    EXACT,
+    /** All but those: what the writing node adds until then. */
+    OTHERS,
+    ALL;
+
+    boolean includes(boolean isExact) {
+        return this == ALL || isExact == (this == EXACT);
+    }
+
+    /**
+     * The form in which all spellings of a key are equal: A to Z in lower case, no dashes and underscores, and dots for brackets. Settings
+     * also fold other letters, by tables that differ between Java releases; voters must not.
+     */
+    public static String folded(String key) {
+        return dotted(foldedWords(key));
+    }
+
+    /** As {@link #folded}, with the brackets kept. */
+    static String foldedWords(String key) {
+        return Ascii.lower(key).replace("-", "").replace("_", "");
+    }
+
+    static String dotted(String key) {
+        return key.replace('[', '.').replace("]", "");
+    }
+}

@@ -1,0 +1,164 @@
+package dev.confab.internal.schema;
+
+import dev.confab.schema.CrossRule;
+import dev.confab.schema.KeyRule;
+import dev.confab.schema.Rule;
+import dev.confab.schema.Violation;
+import dev.confab.schema.Violations;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Checks values of a namespace against its rules, but for what is left to the writing node. Pure; used once. */
+public final class ValueChecks {
+
+    /** With how many spellings of the other key a value is compared. */
+    static final int COMPARED_SPELLINGS_MAX = 16;
+
+    private final Schema schema;
+    private final Spellings spellings;
+    private final Values values;
+    private final Violations found;
+    private final Map<String, SortedSet<String>> changedByFolded = new HashMap<>();
+    private final Map<String, List<String>> presentByName = new HashMap<>();
+    private final Set<KeyRule> missing = new HashSet<>();
+
+    /**
+     * The values of a namespace.
+     *
+     * @param byKey null for keys that are not there
+     * @param keysByFolded the keys of a {@linkplain Spellings#folded folded} form; may be from before the change that is checked
+     */
+    public record Values(
+            String namespace, UnaryOperator<@Nullable String> byKey, Function<String, List<String>> keysByFolded) {}
+
+    public ValueChecks(Schema schema, Spellings spellings, Values values, Violations found) {
+        this.schema = schema;
+        this.spellings = spellings;
+        this.values = values;
+        this.found = found;
+    }
+
+    /** Adds what a change of these keys breaks, in their order. */
+    public void checkChanged(Collection<String> keys) {
+        for (String key : keys) {
+            String folded = Spellings.folded(key);
+            if (schema.names(folded)) {
+                changedByFolded.computeIfAbsent(folded, any -> new TreeSet<>()).add(key);
+            }
+        }
+        Set<CrossRule> comparisons = new LinkedHashSet<>();
+        for (String key : keys) {
+            schema.rulesFor(key, spellings).forEach(rule -> check(rule, key));
+            schema.comparisonsLike(key).forEach(rule -> addComparisons(rule, key, comparisons));
+        }
+        comparisons.forEach(this::compare);
+    }
+
+    /**
+     * Adds what present values break of one rule of the schema.
+     *
+     * @param keys all there are, sorted; only a pattern needs them
+     * @param checked whose values are checked; a required key may be there in others all the same
+     */
+    public void checkPresent(Rule rule, List<String> keys, Spellings checked) {
+        if (rule instanceof CrossRule cross) {
+            Set<CrossRule> comparisons = new LinkedHashSet<>();
+            present(cross.left()).forEach(key -> addComparisons(cross, key, comparisons));
+            present(cross.right()).forEach(key -> addComparisons(cross, key, comparisons));
+            comparisons.stream()
+                    .filter(each -> checked.includes(each.equals(rule)))
+                    .forEach(this::compare);
+        } else if (rule instanceof KeyRule ofKeys) {
+            for (String key : ofKeys.isPattern() ? keys : present(rule.target())) {
+                if (schema.covers(ofKeys, key, checked)) {
+                    check(ofKeys, key);
+                }
+            }
+            if (checked != Spellings.OTHERS) {
+                checkRequired(ofKeys);
+            }
+        }
+    }
+
+    private void check(KeyRule rule, String key) {
+        String value = values.byKey().apply(key);
+        if (value == null) {
+            checkRequired(rule);
+        } else if (rule.isAbout(key)) {
+            rule.checkAll(values.namespace(), List.of(key), values.byKey(), found);
+        } else {
+            checkAsTarget(rule, key, value);
+        }
+    }
+
+    /** A rule checks only keys that it spells alike, and its own target is one, also if that is a pattern. */
+    private void checkAsTarget(KeyRule rule, String key, String value) {
+        Violations ofTarget = new Violations();
+        rule.checkAll(values.namespace(), List.of(rule.target()), target -> value, ofTarget);
+        for (Violation each : ofTarget.listed()) {
+            String came = Violation.hidden(key, false, each.came());
+            found.add(new Violation(each.namespace(), key, each.rule(), each.expected(), came));
+        }
+    }
+
+    private void checkRequired(KeyRule rule) {
+        if (rule.isRequired() && present(rule.target()).isEmpty() && missing.add(rule)) {
+            rule.checkAll(values.namespace(), List.of(), target -> null, found);
+        }
+    }
+
+    /** Adds the rule with that key on its side, once for each spelling of the other side. Pairs without the key are left alone. */
+    private void addComparisons(CrossRule rule, String key, Set<CrossRule> into) {
+        if (schema.isSpellingOf(key, rule.left())) {
+            compared(rule.right()).forEach(right -> addComparison(rule, key, right, into));
+        }
+        if (schema.isSpellingOf(key, rule.right())) {
+            compared(rule.left()).forEach(left -> addComparison(rule, left, key, into));
+        }
+    }
+
+    private void addComparison(CrossRule rule, String left, String right, Set<CrossRule> into) {
+        boolean isExact = left.equals(rule.left()) && right.equals(rule.right());
+        // The two sides may be spellings of each other, as in mW > MW.
+        boolean mixesSides = left.equals(right) || left.equals(rule.right()) || right.equals(rule.left());
+        if (spellings.includes(isExact) && (isExact || !mixesSides)) {
+            into.add(new CrossRule(rule.target(), left, rule.relation(), right));
+        }
+    }
+
+    private void compare(CrossRule rule) {
+        rule.checkAll(values.namespace(), List.of(), values.byKey(), found);
+    }
+
+    private List<String> compared(String name) {
+        List<String> keys = present(name);
+        return keys.subList(0, Math.min(keys.size(), COMPARED_SPELLINGS_MAX));
+    }
+
+    /** The keys with a value that count as the one that a rule names; that one first. */
+    private List<String> present(String name) {
+        return presentByName.computeIfAbsent(name, any -> {
+            Set<String> keys = new LinkedHashSet<>(List.of(name));
+            if (spellings != Spellings.EXACT) {
+                String folded = Spellings.folded(name);
+                SortedSet<String> others = new TreeSet<>(values.keysByFolded().apply(folded));
+                others.addAll(changedByFolded.getOrDefault(folded, others));
+                keys.addAll(others);
+            }
+            return keys.stream()
+                    .filter(key ->
+                            schema.isSpellingOf(key, name) && values.byKey().apply(key) != null)
+                    .toList();
+        });
+    }
+}
