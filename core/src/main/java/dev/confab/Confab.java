@@ -9,8 +9,10 @@ import dev.confab.history.PastStore;
 import dev.confab.internal.concurrent.CallbackQueue;
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.history.BackupFile;
+import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.node.MetricsAccess;
 import dev.confab.internal.node.Node;
+import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.node.Recoverer;
 import dev.confab.internal.node.Restorer;
 import dev.confab.internal.replica.Bundle;
@@ -30,6 +32,7 @@ import dev.confab.model.Pending;
 import dev.confab.model.Token;
 import dev.confab.rollout.Adoption;
 import dev.confab.rollout.HealthCheck;
+import dev.confab.rollout.PendingRestarts;
 import dev.confab.rollout.RolloutStatus;
 import dev.confab.rollout.Usage;
 import dev.confab.runtime.Connection;
@@ -55,6 +58,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A running node: the configuration in this process's memory, kept up to date with the others, and the way to change it.
@@ -71,6 +75,20 @@ import java.util.function.Consumer;
 public final class Confab implements AutoCloseable {
 
     private static final int SOURCES_MAX = 100;
+
+    static {
+        NodeAccess.CONFAB.register(new NodeAccess() {
+            @Override
+            public Object startForBeans(Object options) {
+                return start((ConfabOptions) options, Node::startForBeans);
+            }
+
+            @Override
+            public Node node(Object confab) {
+                return ((Confab) confab).node;
+            }
+        });
+    }
 
     private final Node node;
     private final Duration writeDeadline;
@@ -98,9 +116,13 @@ public final class Confab implements AutoCloseable {
      * @throws UncheckedIOException where a port is in use, or the data directory cannot be written and has no copy to read
      */
     public static Confab start(ConfabOptions options) {
+        return start(options, Node::start);
+    }
+
+    private static Confab start(ConfabOptions options, Function<NodeOptions, Node> startNode) {
         StatusPage statusPage = StatusPage.listen(options.statusPage());
         try {
-            return new Confab(options, Node.start(options.node()), statusPage);
+            return new Confab(options, startNode.apply(options.node()), statusPage);
         } catch (RuntimeException | Error e) {
             statusPage.close();
             throw e;
@@ -192,7 +214,7 @@ public final class Confab implements AutoCloseable {
     }
 
     /**
-     * Tells that listener, on a thread for listeners, of each value that a setting of this node does not take. What is not taken at
+     * Tells that listener, on a thread for listeners, of each value that a setting or Spring bean of this node does not take. What is not taken at
      * present is in {@link #status}.
      */
     public Subscription listenToRejections(Consumer<Rejection> listener) {
@@ -241,7 +263,8 @@ public final class Confab implements AutoCloseable {
     }
 
     /**
-     * Waits until a share of the living nodes has applied a revision: their settings show it, and their listeners have returned.
+     * Waits until a share of the living nodes has applied a revision: their settings and Spring beans show it, and their listeners have
+     * returned.
      *
      * @param share more than 0, at most 1
      * @return a future of who applied it, who rejects it and who is silent. It also completes if all have applied or rejected it, or the time is
@@ -263,6 +286,14 @@ public final class Confab implements AutoCloseable {
     public CompletableFuture<Usage> usage(String namespace) {
         ConfigView.requireNamespace(namespace);
         return node.calls().answer(() -> node.surveys().usage(namespace));
+    }
+
+    /**
+     * Asks all nodes which changed keys their Spring beans take only at the next start, such as the URL of a connection pool. Such a node
+     * counts as {@linkplain #awaitApplied applied} and has no {@linkplain Status#problem problem}.
+     */
+    public CompletableFuture<PendingRestarts> pendingRestarts() {
+        return node.calls().answer(() -> node.surveys().pendingRestarts());
     }
 
     /**

@@ -105,7 +105,14 @@ final class MetricList {
                 "confab_listener_failures_total",
                 "How often such listeners threw, or their executor took no task.",
                 () -> values.ofListeners(CallTotals::failures));
-        gauge("confab_rejected_values", "Values that settings do not take at present.", values::rejectedValues);
+        gauge(
+                "confab_rejected_values",
+                "Values that settings or beans do not take at present.",
+                values::rejectedValues);
+        gauge(
+                "confab_pending_restart_keys",
+                "Changed keys that beans take only at the next start.",
+                values::pendingRestartKeys);
         addEach(
                 "confab_rollouts",
                 Metric.Type.GAUGE,

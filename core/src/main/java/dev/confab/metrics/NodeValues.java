@@ -6,6 +6,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.CallTotals;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.transport.Rejections;
+import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.State;
@@ -94,6 +95,13 @@ record NodeValues(Node node) {
 
     double rejectedValues() {
         return node.reads().settings().rejected().size();
+    }
+
+    double pendingRestartKeys() {
+        return node.reads().beans().pendingRestarts().stream()
+                .map(PendingRestart::key)
+                .distinct()
+                .count();
     }
 
     double rollouts(RolloutPhase phase) {

@@ -9,15 +9,22 @@ import java.util.function.Predicate;
 public final class BeanContainers implements BeanContainer {
 
     private final List<BeanContainer> containers = new CopyOnWriteArrayList<>();
+    private volatile boolean isExpected;
+
+    /** The application counts as starting until a container is added. */
+    public void expect() {
+        isExpected = true;
+    }
 
     public Subscription add(BeanContainer container) {
         containers.add(container);
+        isExpected = false;
         return () -> containers.remove(container);
     }
 
     @Override
     public boolean isStarted() {
-        return containers.stream().allMatch(BeanContainer::isStarted);
+        return !isExpected && containers.stream().allMatch(BeanContainer::isStarted);
     }
 
     @Override

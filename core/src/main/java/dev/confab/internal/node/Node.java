@@ -3,6 +3,7 @@ package dev.confab.internal.node;
 import dev.confab.gossip.Discovery;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.Survey;
@@ -233,15 +234,20 @@ public final class Node implements AutoCloseable {
      * @throws java.io.UncheckedIOException where the port is in use or the directory cannot be written
      */
     public static Node start(NodeOptions options) {
-        return start(options, false);
+        return start(options, false, false);
+    }
+
+    /** As {@link #start}, for an application whose bean container follows. */
+    public static Node startForBeans(NodeOptions options) {
+        return start(options, false, true);
     }
 
     /** Starts a node that looks around and catches up, and does not vote. */
     static Node observe(NodeOptions options) {
-        return start(options, true);
+        return start(options, true, false);
     }
 
-    private static Node start(NodeOptions options, boolean isObserver) {
+    private static Node start(NodeOptions options, boolean isObserver, boolean hasBeans) {
         NodeThreads threads = new NodeThreads(options.node());
         DataDirectory directory = null;
         try {
@@ -254,6 +260,9 @@ public final class Node implements AutoCloseable {
                             new SecureRandom().nextLong(),
                             System.currentTimeMillis());
             Node node = new Node(options, threads, directory, isObserver);
+            if (hasBeans) {
+                node.reads.beans().expect();
+            }
             threads.step(node.parts);
             node.startDiscovery();
             log.info(
@@ -286,6 +295,11 @@ public final class Node implements AutoCloseable {
     /** What the application reads. */
     public ReadPath reads() {
         return reads;
+    }
+
+    /** Runs a task after that time, on a thread that must not run code of the application. */
+    public SerialExecutor.Timer later(Duration delay, Runnable task) {
+        return threads.later(delay, () -> threads.checks().execute(task));
     }
 
     /** How the application gets the results of what it asks for. */

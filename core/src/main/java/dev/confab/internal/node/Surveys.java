@@ -5,11 +5,13 @@ import dev.confab.internal.local.PendingFutures;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.rollout.NodeRollouts;
 import dev.confab.internal.usage.AdoptionSurvey;
+import dev.confab.internal.usage.RestartSurvey;
 import dev.confab.internal.usage.UsageSurvey;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.replica.BoundExceededException;
 import dev.confab.rollout.Adoption;
 import dev.confab.rollout.Evidence;
+import dev.confab.rollout.PendingRestarts;
 import dev.confab.rollout.RolloutStatus;
 import dev.confab.rollout.Usage;
 import java.time.Duration;
@@ -28,6 +30,7 @@ public final class Surveys {
     private final NodeRollouts rollouts;
     private final AdoptionSurvey adoption;
     private final UsageSurvey usage;
+    private final RestartSurvey restarts;
     private final PendingFutures pending = new PendingFutures();
 
     Surveys(NodeContext context, ReadPath reads, Survey survey, NodeRollouts rollouts) {
@@ -35,6 +38,7 @@ public final class Surveys {
         this.rollouts = rollouts;
         this.adoption = new AdoptionSurvey(context, reads, survey, rollouts::hasTold);
         this.usage = new UsageSurvey(context, reads, survey);
+        this.restarts = new RestartSurvey(context, reads.beans(), survey);
     }
 
     public CompletableFuture<Adoption> awaitApplied(long revision, double share, Duration atMost) {
@@ -43,6 +47,10 @@ public final class Surveys {
 
     public CompletableFuture<Usage> usage(String namespace) {
         return onLoop(() -> usage.ask(namespace));
+    }
+
+    public CompletableFuture<PendingRestarts> pendingRestarts() {
+        return onLoop(restarts::ask);
     }
 
     public CompletableFuture<Evidence> evidence(String rollout) {

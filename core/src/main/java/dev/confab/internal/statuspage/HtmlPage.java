@@ -20,6 +20,7 @@ final class HtmlPage {
         HtmlPage page = new HtmlPage(report);
         page.addHead();
         page.addProblems();
+        page.addRestarts();
         HtmlChanges changes = new HtmlChanges(page.html, report);
         changes.addRollouts();
         changes.addLast();
@@ -52,6 +53,17 @@ final class HtmlPage {
                         verdict,
                         Summary.of(report))
                 .add("</header><main>");
+    }
+
+    private void addRestarts() {
+        if (report.restarts().isEmpty()) {
+            return;
+        }
+        html.add("<section id=\"restarts\"><h2>Needs a restart</h2><ul>");
+        report.restarts()
+                .forEach(one -> html.add("<li><b>{} {}</b> for {}</li>", one.namespace(), one.key(), one.bean()));
+        int more = report.restartCount() - report.restarts().size();
+        html.add(more > 0 ? "<li>and " + more + " more</li></ul></section>" : "</ul></section>");
     }
 
     private void addProblems() {

@@ -53,7 +53,7 @@ final class PageRouter {
     private PageResponse ready() {
         return startCheck.isReady()
                 ? PageResponse.line(200, "ready")
-                : PageResponse.line(503, "not ready, it waits for: " + node.waitsFor());
+                : PageResponse.line(503, "not ready, it waits for: " + startCheck.waitsFor());
     }
 
     private PageResponse metrics() {

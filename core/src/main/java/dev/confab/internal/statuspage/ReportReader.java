@@ -1,11 +1,13 @@
 package dev.confab.internal.statuspage;
 
+import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.State;
 import dev.confab.internal.statuspage.RecentChanges.Recent;
 import dev.confab.internal.statuspage.StatusReport.Change;
 import dev.confab.internal.statuspage.StatusReport.PendingChange;
+import dev.confab.internal.statuspage.StatusReport.Restart;
 import dev.confab.internal.statuspage.StatusReport.Self;
 import dev.confab.internal.statuspage.StatusReport.Voter;
 import dev.confab.model.Pending;
@@ -19,6 +21,7 @@ final class ReportReader {
 
     private static final int PENDING_MAX = 20;
     private static final int PENDING_KEYS_MAX = 5;
+    private static final int RESTARTS_MAX = 20;
 
     private final Node node;
     private final StartCheck startCheck;
@@ -40,10 +43,13 @@ final class ReportReader {
         FleetReader fleet = new FleetReader(node);
         List<Voter> voters = fleet.voters();
         List<Pending> pending = ScheduleIndex.pending(state);
+        List<PendingRestart> restarts = node.reads().beans().pendingRestarts();
         return new StatusReport(
                 clock.instant(),
                 self(),
                 Problems.of(node, voters),
+                restarts.size(),
+                restarts.stream().limit(RESTARTS_MAX).map(ReportReader::restart).toList(),
                 RolloutReader.read(node.rollouts().statuses(), hasValues),
                 hasValues
                         ? recent.changes()
@@ -72,6 +78,10 @@ final class ReportReader {
                 node.head().revision(),
                 node.nodeHealth().viewAge().map(Duration::toMillis).orElse(null),
                 leader);
+    }
+
+    private static Restart restart(PendingRestart pending) {
+        return new Restart(Excerpt.of(pending.namespace()), Excerpt.of(pending.key()), Excerpt.of(pending.bean()));
     }
 
     private static PendingChange pendingChange(Pending pending) {

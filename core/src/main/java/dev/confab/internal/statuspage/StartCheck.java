@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /**
  * Whether an application can begin to work with its node: if {@code awaitReady} has returned, or would return at once. Once it is so it
- * stays so, whatever becomes of the cluster. Does not block. Thread-safe.
+ * stays so, whatever becomes of the cluster. An application with a bean container must have started too. Does not block. Thread-safe.
  */
 public final class StartCheck {
 
@@ -35,7 +35,11 @@ public final class StartCheck {
         if (!isOver && node.isReady() && (isLive() || hasWaitedLongEnough())) {
             isOver = true;
         }
-        return isOver;
+        return isOver && node.reads().beans().isStarted();
+    }
+
+    String waitsFor() {
+        return isOver ? "the start of its application" : node.waitsFor();
     }
 
     private boolean isLive() {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param time when this was so, by this node's clock
  * @param problems what somebody has to look at, the worst first
+ * @param restartCount how many changed keys wait for a restart, once for each bean; the first of them are in {@code restarts}
  * @param rollouts the first of the open ones, and the last that ended
  * @param changes the last ones, newest first
  * @param historyNote why there are no changes, or fewer than there could be; null if there is nothing to say
@@ -20,6 +21,8 @@ record StatusReport(
         Instant time,
         Self self,
         List<Problem> problems,
+        int restartCount,
+        List<Restart> restarts,
         List<RolloutView> rollouts,
         List<Change> changes,
         @Nullable String historyNote,
@@ -72,6 +75,9 @@ record StatusReport(
 
     /** Something to act on, and what to do. */
     record Problem(String what, String whatToDo) {}
+
+    /** A changed key that a bean of this node takes only at the next start. */
+    record Restart(String namespace, String key, String bean) {}
 
     /**
      * Who changed what and why, or was to do so.

@@ -23,6 +23,7 @@ final class TextPage {
         TextPage page = new TextPage(report);
         page.line(report.self().node() + " in cluster " + report.self().cluster() + ": " + Summary.of(report));
         page.addProblems();
+        page.addRestarts();
         page.addRollouts();
         page.addChanges();
         page.addFleet();
@@ -34,6 +35,13 @@ final class TextPage {
     private void addProblems() {
         title(report.problems().isEmpty() ? "NO PROBLEMS" : "PROBLEMS");
         report.problems().forEach(problem -> line("  " + problem.what() + " " + problem.whatToDo()));
+    }
+
+    private void addRestarts() {
+        if (report.restartCount() > 0) {
+            title("NEEDS A RESTART: " + report.restartCount());
+            report.restarts().forEach(one -> line("  " + one.namespace() + " " + one.key() + " for " + one.bean()));
+        }
     }
 
     private void addChanges() {

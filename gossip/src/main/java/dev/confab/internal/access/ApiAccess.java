@@ -23,6 +23,15 @@ public final class ApiAccess<A> {
         return new ApiAccess<>(type);
     }
 
+    /** The same for a type that the caller's package must not name. */
+    public static <A> ApiAccess<A> to(String typeName) {
+        try {
+            return to(Class.forName(typeName, false, ApiAccess.class.getClassLoader()));
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(typeName + " must be on the class path", e);
+        }
+    }
+
     /** Called by the type itself, in its static initializer. */
     public void register(A made) {
         accessor = made;

@@ -1,0 +1,31 @@
+package dev.confab.rollout;
+
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The changed keys that beans of running applications take only at their next start. Immutable.
+ *
+ * @param keys sorted by node, namespace, key and bean; at most a thousand of each node
+ * @param silent the nodes that did not answer, or whose release does not know the question; sorted
+ */
+public record PendingRestarts(List<Key> keys, List<String> silent) {
+
+    /** A key whose value is another than that bean got at its start. Immutable. */
+    public record Key(String node, String namespace, String key, String bean) {}
+
+    public PendingRestarts {
+        keys = keys.stream()
+                .sorted(Comparator.comparing(Key::node)
+                        .thenComparing(Key::namespace)
+                        .thenComparing(Key::key)
+                        .thenComparing(Key::bean))
+                .toList();
+        silent = silent.stream().sorted().toList();
+    }
+
+    /** The nodes that need a restart, sorted. */
+    public List<String> nodes() {
+        return keys.stream().map(Key::node).distinct().toList();
+    }
+}
