@@ -110,6 +110,12 @@ final class Rejections {
         news.forEach(one -> tell(one, "the last good value counts, or the next layer or default; put a good one"));
     }
 
+    /** Counts and says what a bean rejects anew. */
+    void rejectedByBean(Rejection rejection) {
+        count.incrementAndGet();
+        tell(rejection, "the bean keeps what it had, and the next start may fail; put a good value");
+    }
+
     /** Says that something is not taken yet. */
     void late(Rejection late) {
         tell(late, "the last good value stays, a thread dump shows what keeps it");
@@ -122,9 +128,13 @@ final class Rejections {
 
     /** @param value the one at fault; null where the key has none */
     Rejection of(SettingUpdater<?> updater, @Nullable VersionedValue value, BindingError fault) {
+        return of(updater.name(), value, fault);
+    }
+
+    Rejection of(String setting, @Nullable VersionedValue value, BindingError fault) {
         long version = value == null ? 0 : value.version();
         long revision = value == null ? 0 : value.revision();
-        return new Rejection(updater.name(), fault.key(), version, revision, author(revision), fault.reason());
+        return new Rejection(setting, fault.key(), version, revision, author(revision), fault.reason());
     }
 
     /** Many values of one commit can be bad at a time, and the whole commit is decoded for its author. */

@@ -52,6 +52,7 @@ public final class SettingHub implements LayeredViews.Observer {
     private final ActiveSettings kept;
     private final SettingListeners listeners;
     private final Rejections rejections;
+    private final BeanRejections beans;
     private final LaggingSettings laggingSettings = new LaggingSettings();
     private final CallTotals listenerCalls = new CallTotals();
     private volatile CandidateFaults faults = CandidateFaults.IGNORED;
@@ -79,6 +80,7 @@ public final class SettingHub implements LayeredViews.Observer {
         this.kept = new ActiveSettings(node, SETTINGS_MAX);
         this.listeners = new SettingListeners(node, listeners, SETTINGS_MAX);
         this.rejections = new Rejections(node, commits, listeners);
+        this.beans = new BeanRejections(rejections, this::faults);
         views.observe(this);
     }
 
@@ -122,14 +124,16 @@ public final class SettingHub implements LayeredViews.Observer {
         return made.setting();
     }
 
-    /** What is not taken at present: of each setting that goes on with an older value, why. */
+    /** What is not taken at present: of each setting or bean that goes on with an older value, why. */
     public List<Rejection> rejected() {
-        return rejected(updater -> true).toList();
+        return Stream.concat(rejected(updater -> true), beans.present(null)).toList();
     }
 
-    /** What settings of those layers do not take of that key at present. */
+    /** What settings and beans of those layers do not take of that key at present. */
     public List<Rejection> rejected(LayeredView view, String key) {
-        return rejected(updater -> updater.binding().view() == view)
+        return Stream.concat(
+                        rejected(updater -> updater.binding().view() == view),
+                        beans.present(view.layers().namespaces()))
                 .filter(rejection -> rejection.key().equals(key))
                 .toList();
     }
@@ -139,6 +143,11 @@ public final class SettingHub implements LayeredViews.Observer {
                 .filter(entry -> isMeant.test(entry.getKey()))
                 .map(Map.Entry::getValue);
         return Stream.concat(rejections.present(isMeant).stream(), late);
+    }
+
+    /** Where a framework reports what its beans do not take. */
+    public BeanRejections beans() {
+        return beans;
     }
 
     /** How many values were rejected since the start. */

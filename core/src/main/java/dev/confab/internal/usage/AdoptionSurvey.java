@@ -44,7 +44,7 @@ public final class AdoptionSurvey {
             long epoch = question.readVarLong();
             long revision = question.readVarLong();
             return CompletableFuture.supplyAsync(
-                            () -> shows(epoch, revision) && hasTold.test(revision),
+                            () -> shows(epoch, revision) && reads.beans().isStarted() && hasTold.test(revision),
                             context.threads().loop())
                     .thenApplyAsync(
                             isTold -> WireWriter.create()
@@ -68,6 +68,7 @@ public final class AdoptionSurvey {
         return reads.settings()
                 .usage()
                 .rejected(revision, changes)
+                .or(() -> reads.settings().beans().of(revision, changes))
                 .map(Rejection::toString)
                 .orElse("");
     }

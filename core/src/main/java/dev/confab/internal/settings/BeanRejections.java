@@ -1,0 +1,126 @@
+package dev.confab.internal.settings;
+
+import dev.confab.internal.replica.CandidateFaults;
+import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.state.Change;
+import dev.confab.internal.state.KeyGroups;
+import dev.confab.internal.state.rollout.Candidates;
+import dev.confab.settings.Rejection;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The values that beans of a framework do not take. They count like those that settings reject. Thread-safe. */
+public final class BeanRejections {
+
+    /** How many keys are blamed for one failure: if its cause is unknown, each key of a large import is a suspect. */
+    static final int KEYS_MAX = 20;
+
+    private final Rejections rejections;
+    private final Supplier<CandidateFaults> faults;
+    private final Map<Object, List<Rejected>> byOwner = new ConcurrentHashMap<>();
+
+    /**
+     * One failure of a bean.
+     *
+     * @param causes the keys that are at fault, with a value or by their removal
+     * @param heldBack all changed keys that the bean does without
+     * @param reason what was expected, without the value
+     */
+    public record Failure(String bean, Set<String> causes, Set<String> heldBack, String reason) {}
+
+    /** @param heldBack in uniform spelling */
+    private record Rejected(List<String> namespaces, List<Rejection> rejections, Set<String> heldBack) {}
+
+    BeanRejections(Rejections rejections, Supplier<CandidateFaults> faults) {
+        this.rejections = rejections;
+        this.faults = faults;
+    }
+
+    /**
+     * Replaces the failures of that owner, and reports them to the rollouts whose candidates are held back. Not on the node loop.
+     *
+     * @param values those that the bean was given
+     */
+    public void replace(Object owner, LayeredValues values, List<Failure> failures) {
+        List<Rejected> now =
+                failures.stream().map(failure -> rejected(values, failure)).toList();
+        List<Rejected> before = now.isEmpty() ? byOwner.remove(owner) : byOwner.put(owner, now);
+        List<Rejection> known =
+                before == null ? List.of() : flatten(before.stream()).toList();
+        flatten(now.stream()).filter(one -> !known.contains(one)).forEach(rejections::rejectedByBean);
+        for (Failure failure : failures) {
+            failRollouts(
+                    values,
+                    failure.heldBack(),
+                    failure.bean() + " does not take " + causes(failure).collect(Collectors.joining(", ")) + ": "
+                            + failure.reason());
+        }
+    }
+
+    /** Reports a fault to the rollouts that give those values a candidate for one of these keys. */
+    public void failRollouts(LayeredValues values, Collection<String> keys, String fault) {
+        Set<String> uniform = uniform(keys);
+        for (Candidates candidates : Candidates.forNode(values.state().candidates())) {
+            if (values.namespaces().stream()
+                    .anyMatch(namespace -> candidates.valuesIn(namespace).keySet().stream()
+                            .anyMatch(key -> isAmong(uniform, values, namespace, key)))) {
+                faults.get().report(candidates.rollout(), fault);
+            }
+        }
+    }
+
+    /** Those of beans that read these layers, or of all beans for null. */
+    Stream<Rejection> present(@Nullable List<String> namespaces) {
+        return flatten(
+                all().filter(one -> namespaces == null || one.namespaces().equals(namespaces)));
+    }
+
+    /** The first because of which a bean does without a change of that revision. */
+    public Optional<Rejection> of(long revision, List<Change> changes) {
+        return flatten(all().filter(one -> one.rejections().stream().anyMatch(each -> each.revision() == revision)
+                        || changes.stream()
+                                .anyMatch(change -> one.namespaces().contains(change.namespace())
+                                        && one.heldBack().contains(KeyGroups.uniform(change.key())))))
+                .findFirst();
+    }
+
+    private Stream<Rejected> all() {
+        return byOwner.values().stream().flatMap(List::stream);
+    }
+
+    private Rejected rejected(LayeredValues values, Failure failure) {
+        String layers = String.join(" over ", values.namespaces());
+        List<Rejection> each = causes(failure)
+                .map(key -> rejections.of(
+                        layers + " for " + failure.bean() + " " + key,
+                        values.values().lookup(Objects.requireNonNullElse(values.counting(key), key)),
+                        new BindingError(key, failure.reason())))
+                .toList();
+        return new Rejected(values.namespaces(), each, uniform(failure.heldBack()));
+    }
+
+    private static boolean isAmong(Set<String> uniform, LayeredValues values, String namespace, String key) {
+        return uniform.contains(KeyGroups.uniform(key)) && !values.isHidden(namespace, key);
+    }
+
+    private static Stream<String> causes(Failure failure) {
+        return failure.causes().stream().sorted().limit(KEYS_MAX);
+    }
+
+    private static Stream<Rejection> flatten(Stream<Rejected> rejected) {
+        return rejected.flatMap(one -> one.rejections().stream()).distinct();
+    }
+
+    private static Set<String> uniform(Collection<String> keys) {
+        return keys.stream().map(KeyGroups::uniform).collect(Collectors.toSet());
+    }
+}
