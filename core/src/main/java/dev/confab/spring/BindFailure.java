@@ -1,13 +1,17 @@
 package dev.confab.spring;
 
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.TypeMismatchException;
 import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
-import org.springframework.boot.origin.Origin;
-import org.springframework.boot.origin.PropertySourceOrigin;
+import org.springframework.boot.context.properties.bind.validation.ValidationErrors;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.convert.ConversionException;
 import org.springframework.util.ClassUtils;
@@ -16,6 +20,9 @@ import org.springframework.validation.ObjectError;
 
 /** Says why Spring could not bind a value. The value stays out of it: the messages of Spring's own exceptions quote it. */
 final class BindFailure {
+
+    /** Causes may form a cycle. */
+    private static final int CAUSES_MAX = 1_000;
 
     private BindFailure() {}
 
@@ -27,7 +34,9 @@ final class BindFailure {
                     .collect(Collectors.joining("; "));
         }
         BindException bind = cause(failure, BindException.class);
-        if (bind != null) {
+        if (bind != null && cause(bind, UnboundConfigurationPropertiesException.class) != null) {
+            return bind.getName() + ": expected only properties that it has, and lists from [0] without a gap";
+        } else if (bind != null) {
             boolean isOfAnotherType = cause(bind, ConversionException.class) != null;
             return bind.getName() + ": "
                     + (isOfAnotherType ? expected(bind.getTarget().getType().toClass()) : threw(bind));
@@ -38,25 +47,34 @@ final class BindFailure {
                 : threw(failure);
     }
 
-    /** Where the values come from that are at fault; empty if that is not known. */
-    static Stream<PropertySourceOrigin> origins(Throwable failure) {
+    /** The properties that are at fault; empty if that is not known. */
+    static Set<ConfigurationPropertyName> names(Throwable failure) {
         BindValidationException invalid = cause(failure, BindValidationException.class);
+        if (invalid != null) {
+            ValidationErrors errors = invalid.getValidationErrors();
+            return errors.getAllErrors().stream()
+                    .map(error -> error instanceof FieldError field
+                            ? errors.getName().append(ChangedProperties.nameOf(field.getField()))
+                            : errors.getName())
+                    .collect(Collectors.toSet());
+        }
         BindException bind = cause(failure, BindException.class);
-        Stream<?> values = invalid != null
-                ? invalid.getValidationErrors().getAllErrors().stream()
-                : Stream.ofNullable(bind == null ? null : bind.getProperty());
-        return values.map(Origin::from)
-                .filter(PropertySourceOrigin.class::isInstance)
-                .map(PropertySourceOrigin.class::cast);
+        return bind == null ? Set.of() : Set.of(bind.getName());
+    }
+
+    /** The failure and its causes, the outermost first. */
+    static List<Throwable> chain(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .toList();
     }
 
     private static <T extends Throwable> @Nullable T cause(Throwable failure, Class<T> type) {
-        for (Throwable next = failure; next != null; next = next.getCause()) {
-            if (type.isInstance(next)) {
-                return type.cast(next);
-            }
-        }
-        return null;
+        return chain(failure).stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElse(null);
     }
 
     private static String describe(ObjectError error) {

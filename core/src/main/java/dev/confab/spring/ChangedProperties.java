@@ -1,19 +1,13 @@
 package dev.confab.spring;
 
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.core.env.EnumerablePropertySource;
-import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.PropertySources;
-import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
  * Which properties have another value: those that changed, and those of all sources that refer to one of them with a placeholder. Names
@@ -21,51 +15,54 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  */
 final class ChangedProperties {
 
-    /** The name of a placeholder, and what ends it; another placeholder if the name has yet to be put together. */
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:$}]*)(.?)");
-
+    private final Set<String> keys;
     private final Set<ConfigurationPropertyName> names;
-    private final PropertySources sources;
+    private final Set<ConfigurationPropertyName> parents = new HashSet<>();
+    private final PropertySnapshot snapshot;
 
-    private ChangedProperties(Set<ConfigurationPropertyName> names, PropertySources sources) {
+    private ChangedProperties(Set<String> keys, Set<ConfigurationPropertyName> names, PropertySnapshot snapshot) {
+        this.keys = keys;
         this.names = names;
-        this.sources = sources;
+        this.snapshot = snapshot;
+        for (ConfigurationPropertyName name : names) {
+            int length = name.getNumberOfElements() - 1;
+            while (length >= 0 && parents.add(name.chop(length))) {
+                length--;
+            }
+        }
     }
 
     /** @param sources all that the application reads, the changed ones among them */
     static ChangedProperties of(Collection<String> changed, PropertySources sources) {
-        Map<ConfigurationPropertyName, String> referring = new HashMap<>();
-        for (PropertySource<?> source : sources) {
-            if (source instanceof EnumerablePropertySource<?> enumerable) {
-                for (String name : enumerable.getPropertyNames()) {
-                    if (enumerable.getProperty(name) instanceof String text && text.contains("${")) {
-                        boolean isVariable = source instanceof SystemEnvironmentPropertySource;
-                        referring.merge(nameOf(isVariable ? name.replace('_', '.') : name), text, String::concat);
-                    }
-                }
-            }
-        }
-        Set<ConfigurationPropertyName> names = new HashSet<>();
-        changed.forEach(name -> names.add(nameOf(name)));
-        ChangedProperties all = new ChangedProperties(names, sources);
-        while (referring
-                .entrySet()
-                .removeIf(entry -> all.isMentionedIn(entry.getValue()) && names.add(entry.getKey()))) {
-            // Others may refer to those that were found.
-        }
-        return all;
+        return of(changed, new PropertySnapshot(sources));
     }
 
-    /** These and those. */
-    ChangedProperties and(ChangedProperties more) {
-        Set<ConfigurationPropertyName> both = new HashSet<>(names);
-        both.addAll(more.names);
-        return new ChangedProperties(both, sources);
+    static ChangedProperties of(Collection<String> changed, PropertySnapshot snapshot) {
+        return new ChangedProperties(
+                Set.copyOf(changed),
+                snapshot.withReferrers(
+                        changed.stream().map(ChangedProperties::nameOf).toList()),
+                snapshot);
+    }
+
+    /** These and earlier ones. */
+    ChangedProperties and(ChangedProperties earlier) {
+        return new ChangedProperties(union(keys, earlier.keys), union(names, earlier.names), snapshot);
+    }
+
+    /** The properties after the change. */
+    PropertySnapshot snapshot() {
+        return snapshot;
+    }
+
+    /** The changed keys, spelled as in the layers, that pass the test each on its own. */
+    Set<String> keysThat(Predicate<ChangedProperties> test) {
+        return keys.stream().filter(key -> test.test(of(Set.of(key), snapshot))).collect(Collectors.toSet());
     }
 
     /** Whether that property changed, or one below it. */
     boolean isTouched(ConfigurationPropertyName name) {
-        return names.stream().anyMatch(changed -> name.equals(changed) || name.isAncestorOf(changed));
+        return names.contains(name) || parents.contains(name);
     }
 
     /** Whether that property itself changed, as one text. */
@@ -73,18 +70,13 @@ final class ChangedProperties {
         return names.contains(name);
     }
 
+    Set<ConfigurationPropertyName> names() {
+        return Collections.unmodifiableSet(names);
+    }
+
     /** Whether a placeholder in the text refers to a changed property. */
     boolean isMentionedIn(String text) {
-        Matcher placeholders = PLACEHOLDER.matcher(text);
-        while (placeholders.find()) {
-            if (placeholders.group(2).equals("$")) {
-                return References.in(text, sources).stream().anyMatch(names::contains);
-            }
-            if (names.contains(nameOf(placeholders.group(1)))) {
-                return true;
-            }
-        }
-        return false;
+        return snapshot.namesIn(text).stream().anyMatch(names::contains);
     }
 
     /** The names, sorted, without values. */
@@ -101,29 +93,9 @@ final class ChangedProperties {
         }
     }
 
-    /** Resolves placeholders to see which names they look up. That is slow, so only where a name depends on another property. */
-    private static final class References extends PropertySourcesPlaceholdersResolver {
-
-        private final Set<ConfigurationPropertyName> found = new HashSet<>();
-
-        private References(PropertySources sources) {
-            super(sources);
-        }
-
-        static Set<ConfigurationPropertyName> in(String text, PropertySources sources) {
-            References references = new References(sources);
-            try {
-                references.resolvePlaceholders(text);
-            } catch (IllegalArgumentException e) {
-                // What refers to itself cannot be resolved for a bean either, which then says so.
-            }
-            return references.found;
-        }
-
-        @Override
-        protected @Nullable String resolvePlaceholder(String placeholder) {
-            found.add(nameOf(placeholder));
-            return super.resolvePlaceholder(placeholder);
-        }
+    private static <T> Set<T> union(Set<T> one, Set<T> other) {
+        Set<T> both = new HashSet<>(one);
+        both.addAll(other);
+        return both;
     }
 }

@@ -1,19 +1,22 @@
 package dev.confab.spring;
 
-import dev.confab.Confab;
 import dev.confab.LayeredMap;
+import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.settings.BeanRejections.Failure;
 import dev.confab.watch.Delivery;
 import dev.confab.watch.Subscription;
 import dev.confab.watch.Watch;
 import dev.confab.watch.WatchEvent;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,32 +38,42 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
     @SuppressWarnings("ThreadLocalUsage") // a thread may be held at one revision here and not in another context
     private final ThreadLocal<Revision> pinned = new ThreadLocal<>();
 
-    private final BeanCheck beanCheck;
+    private final ApplicationBeans beans;
+    private final AtomicReference<@Nullable LayeredValues> start;
     private final Subscription subscription;
     private volatile String[] names = {};
 
     /** What a thread reads while it is held at one revision. */
     private static final class Revision {
-        private final Map<String, String> values;
+        private final LayeredValues values;
         private final String[] names;
 
-        Revision(Map<String, String> values) {
+        Revision(LayeredValues values) {
             this.values = values;
             this.names = namesOf(values);
         }
     }
 
-    ConfabPropertySource(Confab confab, LayeredMap layers) {
+    ConfabPropertySource(LayeredMap layers, ApplicationBeans beans) {
         super(NAME, layers);
-        this.beanCheck = new BeanCheck(confab, layers);
+        this.beans = beans;
+        this.start = new AtomicReference<>(beans.values());
         this.subscription = layers.listen(Watch.namespace().mode(Delivery.LATEST), this::onChange);
         updateNames();
     }
 
+    ApplicationBeans beans() {
+        return beans;
+    }
+
+    /** The values that a starting context has read first: those at the start of the application, and for a later context the present ones. */
+    LayeredValues takeStart() {
+        return Objects.requireNonNullElseGet(start.getAndSet(null), beans::values);
+    }
+
     @Override
     public @Nullable Object getProperty(String name) {
-        Revision revision = pinned.get();
-        return revision == null ? source.get(name).orElse(null) : revision.values.get(name);
+        return values().value(name);
     }
 
     @Override
@@ -87,24 +100,46 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
 
     @Override
     public void atOneRevision(Runnable action) {
-        pinned.set(new Revision(source.toMap()));
-        try {
+        at(beans.values(), () -> {
             action.run();
+            return true;
+        });
+    }
+
+    /** Runs that action while the calling thread reads those values. */
+    <T> T at(LayeredValues values, Supplier<T> action) {
+        Revision outer = pinned.get();
+        pinned.set(new Revision(values));
+        try {
+            return action.get();
         } finally {
-            pinned.remove();
+            if (outer == null) {
+                pinned.remove();
+            } else {
+                pinned.set(outer);
+            }
         }
     }
 
     @Override
     public void onUpdate(ChangedProperties changed, CompletableFuture<Boolean> isTaken) {
-        beanCheck.onUpdate(changed, isTaken);
+        beans.onUpdate(isTaken);
+    }
+
+    @Override
+    public void onFailures(Object owner, List<Failure> failures) {
+        beans.onFailures(owner, values(), failures);
+    }
+
+    private LayeredValues values() {
+        Revision revision = pinned.get();
+        return revision == null ? beans.values() : revision.values;
     }
 
     /** Ends the calls of listeners. Reads go on. */
     @Override
     public void close() {
         subscription.close();
-        beanCheck.close();
     }
 
     private void onChange(WatchEvent event) {
@@ -122,13 +157,13 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
     }
 
     private synchronized void updateNames() {
-        String[] now = namesOf(source.toMap());
+        String[] now = namesOf(beans.values());
         if (!Arrays.equals(names, now)) {
             names = now;
         }
     }
 
-    private static String[] namesOf(Map<String, String> values) {
-        return values.keySet().toArray(String[]::new);
+    private static String[] namesOf(LayeredValues values) {
+        return values.values().keys().toArray(String[]::new);
     }
 }

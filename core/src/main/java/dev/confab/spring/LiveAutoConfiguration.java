@@ -20,7 +20,7 @@ class LiveAutoConfiguration {
     @Bean
     @ConditionalOnBean(Confab.class)
     static PropertyUpdates confabPropertyUpdates(
-            ConfigurableApplicationContext context, PropertyChanges changes, LiveInstances lives) {
-        return new PropertyUpdates(context, changes, lives);
+            ConfigurableApplicationContext context, ConfabPropertySource source, LiveInstances lives) {
+        return new PropertyUpdates(context, source, lives);
     }
 }

@@ -1,11 +1,13 @@
 package dev.confab.spring;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,16 +34,22 @@ final class LogLevels implements Updatable {
     private static final ConfigurationPropertyName LEVEL = ConfigurationPropertyName.of("logging.level");
     private static final ConfigurationPropertyName GROUP = ConfigurationPropertyName.of("logging.group");
 
+    static final PropertyReader READER = properties -> name -> LEVEL.isAncestorOf(name) || GROUP.isAncestorOf(name);
+
     private final Environment environment;
     private final LoggingSystem system;
     private final LoggerGroups groups;
+    private final Map<String, List<String>> groupsAtStart = new HashMap<>();
     private final Map<String, Optional<LogLevel>> before = new HashMap<>(); // of each logger that was set here
-    private Map<String, LogLevel> present = Map.of();
+    private final List<Failure> failures = new ArrayList<>();
+    private Map<String, LogLevel> present = Map.of(); // by logger or group
+    private Map<String, LogLevel> presentByLogger = Map.of();
 
     LogLevels(Environment environment, LoggingSystem system, LoggerGroups groups) {
         this.environment = environment;
         this.system = system;
         this.groups = groups;
+        groups.forEach(group -> groupsAtStart.put(group.getName(), group.getMembers()));
     }
 
     @Override
@@ -51,34 +59,53 @@ final class LogLevels implements Updatable {
 
     @Override
     public boolean update(ChangedProperties changed) {
-        ResolvableType lists = ResolvableType.forClassWithGenerics(List.class, String.class);
+        failures.clear();
         Binder binder = Binder.get(environment);
+        updateGroups(binder);
+        present = binder.bind(LEVEL, Bindable.mapOf(String.class, LogLevel.class), new LastGoodLevel())
+                .orElse(Map.of());
+        Map<String, LogLevel> next = byLogger();
+        Set<String> names = new HashSet<>(presentByLogger.keySet());
+        names.addAll(next.keySet());
+        for (String name : names) {
+            if (next.get(name) != presentByLogger.get(name)) {
+                setLogger(name, next.get(name));
+            }
+        }
+        presentByLogger = next;
+        return failures.isEmpty();
+    }
+
+    @Override
+    public List<Failure> failures() {
+        return List.copyOf(failures);
+    }
+
+    /** A group cannot be removed, so one that is gone has no members. */
+    private void updateGroups(Binder binder) {
+        Map<String, List<String>> next = new HashMap<>();
+        groups.forEach(group -> next.put(group.getName(), groupsAtStart.getOrDefault(group.getName(), List.of())));
+        ResolvableType lists = ResolvableType.forClassWithGenerics(List.class, String.class);
         binder.bind(
                         GROUP,
                         Bindable.<Map<String, List<String>>>of(ResolvableType.forClassWithGenerics(
                                 Map.class, ResolvableType.forClass(String.class), lists)))
-                .ifBound(groups::putAll);
-        LastGoodLevel lastGood = new LastGoodLevel();
-        Map<String, LogLevel> next = binder.bind(LEVEL, Bindable.mapOf(String.class, LogLevel.class), lastGood)
-                .orElse(Map.of());
-        Set<String> names = new HashSet<>(present.keySet());
-        names.addAll(next.keySet());
-        for (String name : names) {
-            if (next.get(name) != present.get(name)) {
-                set(name, next.get(name));
-            }
-        }
-        present = next;
-        return !lastGood.isUsed;
+                .ifBound(next::putAll);
+        groups.putAll(next);
     }
 
-    private void set(String name, @Nullable LogLevel level) {
-        LoggerGroup group = groups.get(name);
-        if (group != null && group.hasMembers()) {
-            group.configureLogLevel(level, this::setLogger);
-        } else {
-            setLogger(name, level);
-        }
+    /** A logger's own level counts before that of its group. Groups keep theirs for the actuator. */
+    private Map<String, LogLevel> byLogger() {
+        Map<String, LogLevel> levels = new HashMap<>();
+        new TreeMap<>(present).forEach((name, level) -> {
+            LoggerGroup group = groups.get(name);
+            if (group != null && group.hasMembers()) {
+                group.configureLogLevel(level, (member, same) -> levels.putIfAbsent(member, level));
+            } else {
+                levels.put(name, level);
+            }
+        });
+        return levels;
     }
 
     private void setLogger(String name, @Nullable LogLevel level) {
@@ -105,13 +132,11 @@ final class LogLevels implements Updatable {
     /** Goes on with the last good level of a logger if its value is none. */
     private final class LastGoodLevel extends AbstractBindHandler {
 
-        private boolean isUsed;
-
         @Override
         public @Nullable Object onFailure(
                 ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error) {
             LOG.warn("{} keeps its old value: expected a level", name);
-            isUsed = true;
+            failures.add(new Failure(changed -> changed.contains(name), "expected a level"));
             return present.entrySet().stream()
                     .filter(logger -> LEVEL.append(ChangedProperties.nameOf(logger.getKey()))
                             .equals(name))

@@ -7,6 +7,7 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationContextInitializedEvent;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.event.ApplicationFailedEvent;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.event.SpringApplicationEvent;
 import org.springframework.boot.context.logging.LoggingApplicationListener;
 import org.springframework.context.ApplicationListener;
@@ -27,6 +28,7 @@ final class NodeStarter implements ApplicationListener<SpringApplicationEvent>, 
     private static final String BOOTSTRAP = "bootstrap";
 
     private @Nullable RunningNode node;
+    private @Nullable ConfigurableApplicationContext context; // events of the contexts below it come here too
 
     @Override
     public int getOrder() {
@@ -38,9 +40,16 @@ final class NodeStarter implements ApplicationListener<SpringApplicationEvent>, 
         if (event instanceof ApplicationEnvironmentPreparedEvent prepared) {
             start(prepared.getEnvironment());
         } else if (event instanceof ApplicationContextInitializedEvent initialized && node != null) {
-            handOver(node, initialized.getApplicationContext());
-        } else if (event instanceof ApplicationFailedEvent failed && node != null) {
-            closeUnlessActive(node, failed.getApplicationContext());
+            context = initialized.getApplicationContext();
+            handOver(node, context);
+        } else if (event instanceof ApplicationStartedEvent started
+                && node != null
+                && started.getApplicationContext().equals(context)) {
+            node.properties().beans().setStarted(true); // before runners, which may never return
+        } else if (event instanceof ApplicationFailedEvent failed
+                && node != null
+                && (context == null || context.equals(failed.getApplicationContext()))) {
+            onFailure(node, failed.getException());
         }
     }
 
@@ -59,18 +68,32 @@ final class NodeStarter implements ApplicationListener<SpringApplicationEvent>, 
                 .addAfter(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, node.properties());
     }
 
-    /** Registered before all beans, so destroyed after them: they can use the node until their end. */
+    /**
+     * Registered before all beans, so destroyed after them: they can use the node until their end. A failed refresh destroys the beans
+     * too, but then the node is still needed to report that.
+     */
     private static void handOver(RunningNode node, ConfigurableApplicationContext context) {
         DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
         beans.registerSingleton("confab", node.confab());
         beans.registerSingleton("confabPropertyChanges", node.properties());
-        beans.registerDisposableBean("confab", node::close);
+        beans.registerDisposableBean("confab", () -> {
+            if (context.isClosed()) {
+                node.close();
+            }
+        });
     }
 
     /** An active context closes the node when its beans are destroyed, another one may never do so. */
-    private static void closeUnlessActive(RunningNode node, @Nullable ConfigurableApplicationContext context) {
-        if (context == null || !context.isActive()) {
-            node.close();
+    private void onFailure(RunningNode failed, Throwable cause) {
+        failed.properties().beans().setStarted(false);
+        try {
+            if (context != null) {
+                new StartFailure(failed.properties(), context, cause).report();
+            }
+        } finally {
+            if (context == null || !context.isActive()) {
+                failed.close();
+            }
         }
     }
 }

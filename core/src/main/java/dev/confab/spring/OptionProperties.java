@@ -13,9 +13,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -34,7 +37,9 @@ final class OptionProperties {
     private static final Bindable<Duration> DURATION = Bindable.of(Duration.class);
 
     private static final Bindable<Boolean> FLAG = Bindable.of(Boolean.class);
+    private static final Bindable<Map<String, String>> LABELS = Bindable.mapOf(String.class, String.class);
     private static final String CLASS_PATH = "classpath:";
+    private static final Logger LOG = LoggerFactory.getLogger(OptionProperties.class);
 
     private final Binder binder;
     private final Set<ConfigurationPropertyName> read = new HashSet<>();
@@ -61,6 +66,7 @@ final class OptionProperties {
         setDisk();
         setTimes();
         setVoters();
+        setApplicationLabel(application);
         set("status-page", TEXT, options::statusPage);
         setFlag("status-page-beyond-loopback", options::statusPageBeyondLoopback);
     }
@@ -138,8 +144,20 @@ final class OptionProperties {
     private void setVoters() {
         set("voters", Bindable.of(Integer.class), options::voters);
         set("voter-patience", DURATION, options::voterPatience);
-        set("labels", Bindable.mapOf(String.class, String.class), labels -> labels.forEach(options::label));
+        set("labels", LABELS, labels -> labels.forEach(options::label));
         setFlag("ephemeral", options::ephemeral);
+    }
+
+    /** Last, so that it takes no room from the labels that are given. */
+    private void setApplicationLabel(String application) {
+        if (application.isBlank() || get("labels", LABELS, Map.of()).containsKey("application")) {
+            return;
+        }
+        try {
+            options.label("application", application);
+        } catch (IllegalArgumentException e) {
+            LOG.info("the node goes without the label application: {}", e.getMessage());
+        }
     }
 
     private void setFlag(String name, Runnable option) {

@@ -1,5 +1,7 @@
 package dev.confab.spring;
 
+import dev.confab.internal.settings.BeanRejections.Failure;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -23,6 +25,12 @@ interface PropertyChanges {
      */
     void atOneRevision(Runnable action);
 
-    /** A bean begins to take those properties. If it does not, or hangs, a rollout that brought them is aborted. */
+    /**
+     * A bean begins to take those properties. Until the future completes the node has not applied them; it fails the future if that
+     * takes too long.
+     */
     void onUpdate(ChangedProperties changed, CompletableFuture<Boolean> isTaken);
+
+    /** Replaces what that owner does not take. It counts as rejected, and aborts the rollouts that brought it. */
+    default void onFailures(Object owner, List<Failure> failures) {}
 }

@@ -1,10 +1,17 @@
 package dev.confab.spring;
 
+import dev.confab.internal.local.BeanContainer.PendingRestart;
+import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.settings.BeanRejections.Failure;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.logging.LoggingApplicationListener;
@@ -25,16 +32,22 @@ import org.springframework.core.PriorityOrdered;
 final class PropertyUpdates
         implements BeanFactoryPostProcessor, ApplicationListener<ApplicationContextEvent>, PriorityOrdered {
 
+    private static final Logger LOG = LoggerFactory.getLogger(PropertyUpdates.class);
+
     private final ConfigurableApplicationContext context;
-    private final PropertyChanges changes;
+    private final ConfabPropertySource source;
     private final LiveInstances lives;
-    private final Map<ConfigurableApplicationContext, ContextBeans> contexts = new LinkedHashMap<>();
-    private final Set<String> early = new HashSet<>(); // what changed before all beans were bound
+    private final Map<ConfigurableApplicationContext, Running> contexts = new LinkedHashMap<>();
+    private final Set<String> missed =
+            new HashSet<>(); // what changed before all beans were bound, or did not reach them
+    private @Nullable LayeredValues start;
     private @Nullable UpdateRunner levels;
 
-    PropertyUpdates(ConfigurableApplicationContext context, PropertyChanges changes, LiveInstances lives) {
+    private record Running(ContextBeans beans, RestartKeys restarts) {}
+
+    PropertyUpdates(ConfigurableApplicationContext context, ConfabPropertySource source, LiveInstances lives) {
         this.context = context;
-        this.changes = changes;
+        this.source = source;
         this.lives = lives;
     }
 
@@ -45,26 +58,49 @@ final class PropertyUpdates
 
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-        changes.listen(this::onChange);
+        source.listen(this::onChange);
+        start = source.takeStart();
         if (beans.containsBean(LoggingApplicationListener.LOGGING_SYSTEM_BEAN_NAME) && !isBelowAnother()) {
             LogLevels target = new LogLevels(
                     context.getEnvironment(),
                     beans.getBean(LoggingApplicationListener.LOGGING_SYSTEM_BEAN_NAME, LoggingSystem.class),
                     beans.getBean(LoggingApplicationListener.LOGGER_GROUPS_BEAN_NAME, LoggerGroups.class));
-            levels = new UpdateRunner(target, changes, context.getClassLoader());
-            levels.update(changed(Set.of("logging.level"), context)); // Boot set them before there was a node
+            levels = new UpdateRunner(target, source, context.getClassLoader());
+            PropertySnapshot properties = snapshot(context);
+            Set<String> all = new HashSet<>(properties.keys());
+            all.add("logging.level"); // Boot set them before there was a node
+            levels.update(ChangedProperties.of(all, properties));
         }
     }
 
     @Override
     public synchronized void onApplicationEvent(ApplicationContextEvent event) {
-        ConfigurableApplicationContext source = (ConfigurableApplicationContext) event.getApplicationContext();
+        ConfigurableApplicationContext of = (ConfigurableApplicationContext) event.getApplicationContext();
         if (event instanceof ContextClosedEvent) {
-            contexts.remove(source);
-        } else if (event instanceof ContextRefreshedEvent && source.getBean(PropertyUpdates.class) == this) {
-            contexts.put(source, new ContextBeans(source, changes, lives));
-            if (source.equals(context) && !early.isEmpty()) {
-                update(early);
+            Running closed = contexts.remove(of);
+            if (closed != null) {
+                closed.beans().close();
+                source.beans().remove(closed);
+            }
+        } else if (event instanceof ContextRefreshedEvent
+                && !contexts.containsKey(of)
+                && of.getBean(PropertyUpdates.class) == this) {
+            onRefreshed(of);
+        }
+    }
+
+    private void onRefreshed(ConfigurableApplicationContext of) {
+        boolean isOwn = of.equals(context);
+        LayeredValues values = isOwn && start != null ? start : source.beans().values();
+        Running running = new Running(
+                new ContextBeans(of, source, lives, source.at(values, () -> snapshot(of))), new RestartKeys(values));
+        contexts.put(of, running);
+        publish(running);
+        if (isOwn) {
+            start = null;
+            missed.addAll(snapshot(of).keysChangedSince(running.beans().properties()));
+            if (!missed.isEmpty()) {
+                onChange(Set.of());
             }
         }
     }
@@ -75,24 +111,48 @@ final class PropertyUpdates
         return parent != null && parent.getBeanProvider(PropertyUpdates.class).getIfAvailable() != null;
     }
 
-    private synchronized void onChange(Set<String> names) {
-        if (contexts.containsKey(context)) {
-            update(names);
-        } else {
-            early.addAll(names);
+    private synchronized void onChange(Set<String> keys) {
+        missed.addAll(keys);
+        if (!contexts.containsKey(context)) {
+            return;
+        }
+        try {
+            update(missed);
+            missed.clear();
+            source.onFailures(this, List.of());
+        } catch (RuntimeException | LinkageError e) {
+            LOG.warn("could not bring {} changed properties to the beans of this application", missed.size(), e);
+            Set<String> all = Set.copyOf(missed);
+            source.onFailures(this, List.of(new Failure("the application", all, all, BindFailure.reason(e))));
         }
     }
 
-    private void update(Set<String> names) {
-        ChangedProperties changed = changed(names, context);
+    private void update(Set<String> keys) {
+        ChangedProperties changed = ChangedProperties.of(keys, snapshot(context));
         if (levels != null) {
             levels.update(changed);
         }
         lives.update(changed);
-        contexts.forEach((each, beans) -> beans.update(each.equals(context) ? changed : changed(names, each)));
+        contexts.forEach((each, running) -> {
+            running.beans().update(each.equals(context) ? changed : ChangedProperties.of(keys, snapshot(each)));
+            publish(running);
+        });
     }
 
-    private static ChangedProperties changed(Set<String> names, ConfigurableApplicationContext of) {
-        return ChangedProperties.of(names, of.getEnvironment().getPropertySources());
+    private void publish(Running running) {
+        List<PropertyReader> readers = new ArrayList<>(running.beans().readers());
+        if (levels != null) {
+            readers.add(LogLevels.READER);
+        }
+        List<PendingRestart> restarts = running.restarts()
+                .become(running.beans().pendingRestarts(), source.beans().values());
+        source.beans()
+                .put(
+                        running,
+                        new ApplicationBeans.Context(readers, running.beans().properties(), restarts));
+    }
+
+    private static PropertySnapshot snapshot(ConfigurableApplicationContext of) {
+        return new PropertySnapshot(of.getEnvironment().getPropertySources());
     }
 }

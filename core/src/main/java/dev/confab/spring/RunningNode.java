@@ -1,6 +1,8 @@
 package dev.confab.spring;
 
 import dev.confab.Confab;
+import dev.confab.LayeredMap;
+import dev.confab.internal.node.NodeAccess;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -27,9 +29,9 @@ final class RunningNode implements AutoCloseable {
     private final Runnable release;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    private RunningNode(Confab confab, String namespace, Runnable release) {
+    private RunningNode(Confab confab, ConfabPropertySource properties, Runnable release) {
         this.confab = confab;
-        this.properties = new ConfabPropertySource(confab, confab.layered(namespace.split("/")));
+        this.properties = properties;
         this.release = release;
     }
 
@@ -51,18 +53,25 @@ final class RunningNode implements AutoCloseable {
                 .forEach(name -> LOG.warn(
                         "{} has no effect: there is no such option, or it needs another that is not set", name));
         return hold(
-                SharedNodes.acquire(options.identity(), () -> Confab.start(options.options())),
+                SharedNodes.acquire(options.identity(), () ->
+                        (Confab) NodeAccess.CONFAB.get().startForBeans(options.options())),
                 namespace,
                 environment.getProperty("confab.ready-within", Duration.class, READY_WITHIN),
                 () -> SharedNodes.release(options.identity()));
     }
 
     private static RunningNode hold(Confab confab, String namespace, Duration readyWithin, Runnable release) {
+        ApplicationBeans beans = null;
         try {
+            LayeredMap layers = confab.layered(namespace.split("/"));
+            beans = new ApplicationBeans(NodeAccess.CONFAB.get().node(confab), layers.namespaces());
             awaitReady(confab, readyWithin);
-            return new RunningNode(confab, namespace, release);
+            return new RunningNode(confab, new ConfabPropertySource(layers, beans), release);
         } catch (RuntimeException e) {
             release.run();
+            if (beans != null) {
+                beans.close();
+            }
             throw e;
         }
     }
@@ -106,6 +115,7 @@ final class RunningNode implements AutoCloseable {
         if (isClosed.compareAndSet(false, true)) {
             properties.close();
             release.run();
+            properties.beans().close(); // last: without it a node counts as started
         }
     }
 }

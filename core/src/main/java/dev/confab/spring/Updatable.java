@@ -1,7 +1,18 @@
 package dev.confab.spring;
 
+import java.util.List;
+import java.util.function.Predicate;
+
 /** Something of the application that takes properties when they change. Its updates are called one at a time, on a thread of their own. */
 interface Updatable {
+
+    /**
+     * One value that an update did not take.
+     *
+     * @param isCausedBy whether a change of some properties is a change of that value
+     * @param reason what was expected, without the value
+     */
+    record Failure(Predicate<ChangedProperties> isCausedBy, String reason) {}
 
     boolean isTouchedBy(ChangedProperties changed);
 
@@ -12,6 +23,11 @@ interface Updatable {
      * @throws RuntimeException if it keeps all its old values
      */
     boolean update(ChangedProperties changed);
+
+    /** What it does without after an update that returned false; empty if it cannot say. */
+    default List<Failure> failures() {
+        return List.of();
+    }
 
     /** What it is, for logs and as the name of its thread. Two of one name are one and the same. */
     @Override

@@ -1,15 +1,23 @@
 package dev.confab.spring;
 
+import dev.confab.internal.settings.BeanRejections.Failure;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
  * Runs the updates of one target, which are code of the application: one at a time, on a thread of their own. One that does not return is
- * left behind and holds up no other target; what changes meanwhile comes to it in one update. Thread-safe.
+ * left behind and holds up no other target; what changes meanwhile comes to it in one update. Tells the node which keys the target does
+ * without. Thread-safe.
  */
+@SuppressWarnings("FutureReturnValueIgnored") // failures are reported here
 final class UpdateRunner {
 
     /** How long the others wait for one that waits itself: for a lock, a timer or another thread. */
@@ -18,18 +26,21 @@ final class UpdateRunner {
     /** How long they wait for one that runs. So what a test has written is in the beans when its listeners have returned. */
     private static final long RUNNING_MILLIS = 5_000;
 
-    /** How long an update may take until that is logged when there is another change. */
-    private static final long USUAL_MILLIS = 10_000;
-
     private static final Logger LOG = LoggerFactory.getLogger(UpdateRunner.class);
 
     private final Updatable target;
     private final PropertyChanges changes;
     private final @Nullable ClassLoader loader;
-    private final RejectedValues rejected = new RejectedValues();
-    private @Nullable ChangedProperties waiting;
-    private boolean isRunning;
-    private long runningSinceNanos;
+    private @Nullable Update running;
+    private @Nullable Update waiting;
+    private @Nullable ChangedProperties missed; // since the last update that took everything
+    private boolean hasThread;
+    private boolean isLate;
+    private boolean isClosed;
+
+    /** @param returned completes before {@code isTaken}, so what follows from it has begun when the node hears of the end */
+    private record Update(
+            ChangedProperties changed, CompletableFuture<Void> returned, CompletableFuture<Boolean> isTaken) {}
 
     /** @param loader of the application, as the context class loader of its code */
     UpdateRunner(Updatable target, PropertyChanges changes, @Nullable ClassLoader loader) {
@@ -40,13 +51,60 @@ final class UpdateRunner {
 
     /** Updates the target if the change concerns it. Returns when that is done, or when it takes too long. */
     void update(ChangedProperties changed) {
-        if (!target.isTouchedBy(changed) || !isFirst(changed)) {
-            return;
+        begin(changed);
+    }
+
+    /** As {@link #update}; the future completes when the target has returned, however late. */
+    CompletableFuture<Void> begin(ChangedProperties changed) {
+        if (!target.isTouchedBy(changed)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Update update;
+        synchronized (this) {
+            update = enqueue(changed);
+            if (hasThread) {
+                return update.returned();
+            }
+            hasThread = true;
         }
         Thread thread = new Thread(this::run, "confab-update " + target);
         thread.setDaemon(true);
         thread.setContextClassLoader(loader);
         thread.start();
+        awaitBriefly(thread);
+        return update.returned();
+    }
+
+    /** The target is gone, and so is what it rejected. */
+    synchronized void close() {
+        report(List.of());
+        isClosed = true;
+    }
+
+    private Update enqueue(ChangedProperties changed) {
+        Update earlier = waiting;
+        Update update = earlier == null
+                ? watched(changed, new CompletableFuture<>())
+                : new Update(changed.and(earlier.changed()), earlier.returned(), earlier.isTaken());
+        waiting = update;
+        missed = missed == null ? changed : changed.and(missed);
+        if (isLate) {
+            reportLate();
+        }
+        return update;
+    }
+
+    /** While the target is late the node does not wait for it. */
+    private Update watched(ChangedProperties changed, CompletableFuture<Void> returned) {
+        CompletableFuture<Boolean> isTaken = new CompletableFuture<>();
+        if (!isLate) {
+            isTaken.exceptionally(timeout -> onLate(returned));
+            changes.onUpdate(changed, isTaken);
+        }
+        return new Update(changed, returned, isTaken);
+    }
+
+    private static void awaitBriefly(Thread thread) {
         try {
             thread.join(PATIENCE_MILLIS);
             for (long waited = PATIENCE_MILLIS;
@@ -59,45 +117,91 @@ final class UpdateRunner {
         }
     }
 
-    private synchronized boolean isFirst(ChangedProperties changed) {
-        waiting = waiting == null ? changed : waiting.and(changed);
-        if (isRunning) {
-            long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - runningSinceNanos);
-            if (millis > USUAL_MILLIS) {
-                LOG.warn(
-                        "{} keeps its old values until its last update returns, which began {} ms ago", target, millis);
-            }
-            return false;
-        }
-        runningSinceNanos = System.nanoTime();
-        isRunning = true;
-        return true;
-    }
-
     private void run() {
-        for (ChangedProperties next = next(); next != null; next = next()) {
-            ChangedProperties changed = next;
-            changes.atOneRevision(() -> take(changed));
+        for (Update next = next(); next != null; next = next()) {
+            Update update = next;
+            changes.atOneRevision(() -> take(update));
         }
     }
 
-    private void take(ChangedProperties changed) {
-        CompletableFuture<Boolean> isTaken = new CompletableFuture<>();
-        changes.onUpdate(changed, isTaken);
-        try {
-            isTaken.complete(target.update(changed));
-            rejected.clear();
-        } catch (Throwable e) { // an Error too: the next change has to come through
-            LOG.warn("{} keeps its old values: {}", target, BindFailure.reason(e));
-            rejected.become(e);
-            isTaken.complete(false);
-        }
-    }
-
-    private synchronized @Nullable ChangedProperties next() {
-        ChangedProperties next = waiting;
+    private synchronized @Nullable Update next() {
+        running = waiting;
         waiting = null;
-        isRunning = next != null;
-        return next;
+        hasThread = running != null;
+        return running;
+    }
+
+    private void take(Update update) {
+        boolean isTaken = false;
+        Supplier<List<Failure>> failures;
+        try {
+            isTaken = target.update(update.changed());
+            failures = isTaken ? List::of : this::partialFailures;
+        } catch (Throwable e) { // an Error too: the next change has to come through
+            String reason = BindFailure.reason(e);
+            LOG.warn("{} keeps its old values: {}", target, reason);
+            Set<ConfigurationPropertyName> names = BindFailure.names(e);
+            failures = () -> wholeFailure(cause -> names.stream().anyMatch(cause::isTouched), reason);
+        }
+        onReturn(isTaken, failures);
+        update.returned().complete(null);
+        update.isTaken().complete(isTaken);
+    }
+
+    private synchronized void onReturn(boolean isTaken, Supplier<List<Failure>> failures) {
+        Update next = waiting;
+        running = null;
+        if (isLate) {
+            isLate = false;
+            if (next != null) { // it gets its own time
+                waiting = watched(next.changed(), next.returned());
+                next.isTaken().complete(false);
+            }
+        }
+        report(failures.get());
+        if (isTaken) {
+            missed = next == null ? null : next.changed();
+        }
+    }
+
+    private synchronized boolean onLate(CompletableFuture<Void> returned) {
+        if (Stream.of(running, waiting)
+                .anyMatch(open -> open != null && open.returned().equals(returned))) {
+            isLate = true;
+            reportLate();
+        }
+        return false;
+    }
+
+    private void reportLate() {
+        report(wholeFailure(
+                target::isTouchedBy, "its update does not return; see the thread \"confab-update " + target + "\""));
+    }
+
+    private List<Failure> partialFailures() {
+        List<Failure> known = target.failures().stream()
+                .map(one -> failure(one.isCausedBy(), one.isCausedBy(), one.reason()))
+                .toList();
+        return known.isEmpty()
+                ? wholeFailure(target::isTouchedBy, "it keeps some old values; the log says which")
+                : known;
+    }
+
+    private List<Failure> wholeFailure(Predicate<ChangedProperties> isCause, String reason) {
+        return List.of(failure(isCause, target::isTouchedBy, reason));
+    }
+
+    /** If no changed key is known to be the cause, all are blamed that the target does without. */
+    private Failure failure(
+            Predicate<ChangedProperties> isCause, Predicate<ChangedProperties> isHeldBack, String reason) {
+        Set<String> heldBack = missed == null ? Set.of() : missed.keysThat(isHeldBack);
+        Set<String> causes = missed == null ? Set.of() : missed.keysThat(isCause);
+        return new Failure(target.toString(), causes.isEmpty() ? heldBack : causes, heldBack, reason);
+    }
+
+    private void report(List<Failure> failures) {
+        if (!isClosed) {
+            changes.onFailures(this, failures);
+        }
     }
 }

@@ -1,39 +1,78 @@
 package dev.confab.spring;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 
-/** A bean with fields or setters that have {@code @Value}. */
-record ValueBean(AutowireCapableBeanFactory beans, String beanName, Object bean, List<ValuePoint> points)
-        implements Updatable {
+/**
+ * A bean with {@code @Value}. Fields and setters get the new values. For other parameters, and for a bean that is no singleton or not made
+ * yet, the values are only converted: a bad one would fail the next instance.
+ */
+final class ValueBean implements Updatable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ValueBean.class);
 
+    private final AutowireCapableBeanFactory beans;
+    private final ContextReads reads;
+    private final String name;
+    private final @Nullable Object bean;
+    private final List<ValuePoint> points;
+    private final Map<ValuePoint, Failure> failures = new LinkedHashMap<>();
+
+    ValueBean(AutowireCapableBeanFactory beans, ContextReads reads, String name, @Nullable Object bean) {
+        this.beans = beans;
+        this.reads = reads;
+        this.name = name;
+        this.bean = bean;
+        this.points = reads.of(name).points();
+    }
+
     @Override
     public boolean isTouchedBy(ChangedProperties changed) {
-        return points.stream().anyMatch(point -> changed.isMentionedIn(point.expression()));
+        return points.stream().anyMatch(point -> isTouched(point, changed));
     }
 
     @Override
     public boolean update(ChangedProperties changed) {
-        boolean isTaken = true;
         for (ValuePoint point : points) {
-            if (changed.isMentionedIn(point.expression())) {
+            if (isTouched(point, changed)) {
                 try {
-                    point.inject(beans, beanName, bean);
+                    update(point, changed.snapshot());
+                    failures.remove(point);
                 } catch (RuntimeException e) {
-                    LOG.warn("{} keeps its old value of {}: {}", this, point, BindFailure.reason(e));
-                    isTaken = false;
+                    String reason = BindFailure.reason(e);
+                    LOG.warn("{} keeps its old value of {}: {}", this, point, reason);
+                    failures.put(point, new Failure(cause -> isTouched(point, cause), reason));
                 }
             }
         }
-        return isTaken;
+        return failures.isEmpty();
+    }
+
+    /** An expression that calls other beans is not run just to check it. */
+    private void update(ValuePoint point, PropertySnapshot properties) {
+        if (bean != null && point.isSettable()) {
+            point.set(bean, point.resolve(beans, name));
+        } else if (reads.namedBy(point.expression(), properties).isEmpty()) {
+            point.resolve(beans, name);
+        }
+    }
+
+    @Override
+    public List<Failure> failures() {
+        return List.copyOf(failures.values());
+    }
+
+    private boolean isTouched(ValuePoint point, ChangedProperties changed) {
+        return reads.behind(point.expression(), changed.snapshot()).anyMatch(reader -> reader.isTouchedBy(changed));
     }
 
     @Override
     public String toString() {
-        return "@Value of " + beanName;
+        return "@Value of " + name;
     }
 }

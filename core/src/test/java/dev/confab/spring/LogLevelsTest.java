@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.spring.LiveApplication.Configured;
 import dev.confab.testing.LogCapture;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -45,6 +46,31 @@ final class LogLevelsTest {
         await().untilAsserted(() -> assertThat(member.getLevel()).isEqualTo(Level.SEVERE));
 
         configured.become(Map.of());
+        await().untilAsserted(() -> assertThat(member.getLevel()).isNull());
+    }
+
+    @Test
+    void shouldKeepTheOwnLevelOfAMemberWhateverBecomesOfItsGroup() {
+        Map<String, String> own = Map.of(
+                "logging.level.test.live.Member", "debug", "logging.group.live", "test.live.Member,test.live.Logger");
+        Map<String, String> both = new HashMap<>(own);
+        both.put("logging.level.live", "error");
+        configured.become(both);
+        await().untilAsserted(() -> assertThat(logger.getLevel()).isEqualTo(Level.SEVERE));
+
+        configured.become(own);
+
+        await().untilAsserted(() -> assertThat(logger.getLevel()).isNotEqualTo(Level.SEVERE));
+        assertThat(member.getLevel()).isEqualTo(Level.FINE);
+    }
+
+    @Test
+    void shouldMoveTheLevelOfAGroupToItsNewMembers() {
+        configured.become(Map.of("logging.group.live", "test.live.Member", "logging.level.live", "error"));
+
+        configured.become(Map.of("logging.group.live", "test.live.Logger", "logging.level.live", "error"));
+
+        await().untilAsserted(() -> assertThat(logger.getLevel()).isEqualTo(Level.SEVERE));
         await().untilAsserted(() -> assertThat(member.getLevel()).isNull());
     }
 

@@ -2,9 +2,12 @@ package dev.confab.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
 
+import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.format.ConfigFile;
+import dev.confab.internal.node.NodeAccess;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
@@ -66,6 +69,26 @@ final class OptionPropertiesTest {
         assertThatThrownBy(() -> options(new MapConfigurationPropertySource(Map.of("confab.voters", "4"))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("confab.voters is not usable: voters must be 3, 5 or 7, was 4");
+    }
+
+    @Test
+    void shouldSetTheLabelOfTheApplicationUnlessItIsGivenOrHasNoRoom() {
+        assertThat(labels(Map.of())).containsExactly(entry("application", "orders"));
+        assertThat(labels(Map.of("confab.labels.application", "shop"))).containsExactly(entry("application", "shop"));
+        assertThat(labels(Map.of("confab.labels.long", "x".repeat(250)))).containsOnlyKeys("long");
+    }
+
+    private static Map<String, String> labels(Map<String, String> properties) {
+        try (Confab confab = Confab.start(
+                options(new MapConfigurationPropertySource(properties)).options())) {
+            return NodeAccess.CONFAB
+                    .get()
+                    .node(confab)
+                    .cluster()
+                    .self()
+                    .nodeMetadata()
+                    .labels();
+        }
     }
 
     private static Set<String> described() {

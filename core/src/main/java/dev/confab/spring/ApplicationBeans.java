@@ -1,0 +1,127 @@
+package dev.confab.spring;
+
+import dev.confab.internal.concurrent.SerialExecutor;
+import dev.confab.internal.local.BeanContainer;
+import dev.confab.internal.node.Node;
+import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.replica.LayeredView;
+import dev.confab.internal.replica.Layers;
+import dev.confab.internal.settings.BeanRejections.Failure;
+import dev.confab.watch.Subscription;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+
+/** What a node knows of the beans of one Spring Boot application. Thread-safe. */
+final class ApplicationBeans implements BeanContainer {
+
+    /** An update that takes longer counts as rejected, and the node goes on without it. */
+    static final Duration UPDATE_MAX = Duration.ofSeconds(8);
+
+    private final Node node;
+    private final LayeredView view;
+    private final Subscription registration;
+    private final Set<Object> updates = ConcurrentHashMap.newKeySet();
+    private final Map<Object, Context> contexts = new ConcurrentHashMap<>();
+    private final Set<Object> rejecting = new HashSet<>(); // guarded by this, as the next
+    private boolean isClosed;
+    private volatile boolean isStarted;
+
+    /** One application context after a change. Immutable. */
+    record Context(List<PropertyReader> readers, PropertySnapshot properties, List<PendingRestart> restarts) {}
+
+    ApplicationBeans(Node node, List<String> namespaces) {
+        this.node = node;
+        this.view = node.reads().views().of(new Layers(List.of(), namespaces));
+        this.registration = node.reads().beans().add(this);
+    }
+
+    @Override
+    public boolean isStarted() {
+        return isStarted;
+    }
+
+    @Override
+    public boolean isUpdating() {
+        return !updates.isEmpty();
+    }
+
+    @Override
+    public Predicate<String> binds(String namespace) {
+        LayeredValues values = values();
+        if (!values.namespaces().contains(namespace)) {
+            return key -> false;
+        }
+        return contexts.values().stream()
+                .map(context -> ContextReads.reaches(context.readers().stream(), context.properties()))
+                .reduce(key -> false, Predicate::or)
+                .and(key -> !values.isHidden(namespace, key));
+    }
+
+    @Override
+    public List<PendingRestart> pendingRestarts() {
+        return contexts.values().stream()
+                .flatMap(context -> context.restarts().stream())
+                .toList();
+    }
+
+    /** The present values of the application's layers. */
+    LayeredValues values() {
+        return view.present();
+    }
+
+    void setStarted(boolean now) {
+        isStarted = now;
+    }
+
+    void put(Object context, Context state) {
+        contexts.put(context, state);
+    }
+
+    void remove(Object context) {
+        contexts.remove(context);
+    }
+
+    /** See {@link PropertyChanges#onUpdate}. What depends on the future has run before the update counts as over. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    void onUpdate(CompletableFuture<Boolean> isTaken) {
+        updates.add(isTaken);
+        SerialExecutor.Timer timer = node.later(UPDATE_MAX, () -> {
+            isTaken.completeExceptionally(new TimeoutException());
+            updates.remove(isTaken);
+        });
+        isTaken.thenRun(() -> {
+            timer.cancel();
+            updates.remove(isTaken);
+        });
+    }
+
+    /** @param values those that the owner was given */
+    synchronized void onFailures(Object owner, LayeredValues values, List<Failure> failures) {
+        if (failures.isEmpty() ? rejecting.remove(owner) : !isClosed) {
+            node.reads().settings().beans().replace(owner, values, failures);
+            if (!failures.isEmpty()) {
+                rejecting.add(owner);
+            }
+        }
+    }
+
+    /** Reports a fault to the rollouts that give this application a candidate for one of these keys. */
+    void failRollouts(Collection<String> keys, String fault) {
+        node.reads().settings().beans().failRollouts(values(), keys, fault);
+    }
+
+    /** The node forgets this application. */
+    synchronized void close() {
+        isClosed = true;
+        List.copyOf(rejecting).forEach(owner -> onFailures(owner, values(), List.of()));
+        registration.close();
+    }
+}

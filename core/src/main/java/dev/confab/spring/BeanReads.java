@@ -1,0 +1,151 @@
+package dev.confab.spring;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.InjectionPoint;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ReflectionUtils;
+
+/** What one bean reads from the properties, by its class and the method that makes it. Immutable. */
+final class BeanReads {
+
+    private static final Set<String> INJECTING = Set.of(
+            Value.class.getName(), "org.springframework.beans.factory.annotation.Autowired", "jakarta.inject.Inject");
+
+    private final List<ValuePoint> points = new ArrayList<>();
+    private final List<BoundNames> lives = new ArrayList<>();
+    private final Map<ValueExpression, String> annotations = new LinkedHashMap<>();
+    private final @Nullable BoundNames properties;
+    private final boolean isMadeByMethod;
+
+    BeanReads(Class<?> type, @Nullable Method factory) {
+        this.isMadeByMethod = factory != null;
+        BoundNames ofFactory = factory == null ? null : boundNames(factory, type);
+        this.properties = ofFactory != null ? ofFactory : boundNames(type, type);
+        if (!type.isRecord()) { // whose fields have the annotations of its constructor's parameters
+            ReflectionUtils.doWithFields(
+                    type,
+                    field -> add(new InjectionPoint(field), true),
+                    field -> !Modifier.isStatic(field.getModifiers()) && field.getAnnotations().length > 0);
+        }
+        ifLoadable(() -> addAnnotations(type));
+        for (Method method : ReflectionUtils.getUniqueDeclaredMethods(
+                type, each -> !each.isBridge() && each.getAnnotations().length > 0)) {
+            ifLoadable(() -> addAnnotations(method));
+            if (isInjected(method)) {
+                addParameters(method, method.getParameterCount() == 1);
+            }
+        }
+        (factory != null ? Stream.of(factory) : Stream.of(type.getDeclaredConstructors()))
+                .forEach(maker -> addParameters(maker, false));
+    }
+
+    /** Its {@code @Value} fields and parameters. */
+    List<ValuePoint> points() {
+        return points;
+    }
+
+    /** Null unless it has {@code @ConfigurationProperties}. */
+    @Nullable
+    BoundNames properties() {
+        return properties;
+    }
+
+    /** The placeholders in other annotations, such as {@code @Scheduled}, each with the annotation's name. */
+    Map<ValueExpression, String> annotations() {
+        return annotations;
+    }
+
+    boolean isMadeByMethod() {
+        return isMadeByMethod;
+    }
+
+    Stream<PropertyReader> readers() {
+        return Stream.of(
+                        points.stream().map(ValuePoint::expression),
+                        Stream.ofNullable(properties),
+                        lives.stream(),
+                        annotations.keySet().stream())
+                .flatMap(readers -> readers);
+    }
+
+    private void addParameters(Executable executable, boolean isSetter) {
+        for (int i = 0; i < executable.getParameterCount(); i++) {
+            add(new InjectionPoint(MethodParameter.forExecutable(executable, i)), isSetter);
+        }
+    }
+
+    /** Lombok copies the annotation of a field to the parameter that sets it: then the field counts. */
+    private void add(InjectionPoint point, boolean isSettable) {
+        ValuePoint.of(point, isSettable)
+                .filter(found -> isSettable
+                        || points.stream()
+                                .noneMatch(known -> known.isSettable()
+                                        && known.expression().equals(found.expression())
+                                        && known.point().getDeclaredType() == point.getDeclaredType()))
+                .ifPresent(points::add);
+        ifLoadable(() -> addLive(point));
+    }
+
+    private void addLive(InjectionPoint point) {
+        MethodParameter parameter = point.getMethodParameter();
+        ResolvableType type = parameter != null
+                ? ResolvableType.forMethodParameter(parameter)
+                : ResolvableType.forField(Objects.requireNonNull(point.getField()));
+        ResolvableType live = type.toClass() == Live.class ? type : type.getGeneric(); // as in a provider
+        if (live.toClass() == Live.class) {
+            Class<?> bound = live.getGeneric().toClass();
+            Stream.ofNullable(boundNames(bound, bound)).forEach(lives::add);
+        }
+    }
+
+    /** Conditions are left to {@link PropertyCondition}, which also finds those of beans that do not exist. */
+    private void addAnnotations(AnnotatedElement element) {
+        MergedAnnotations.from(element).stream().forEach(annotation -> {
+            Class<? extends Annotation> type = annotation.getType();
+            if (type != Value.class && !type.getSimpleName().startsWith("Conditional")) {
+                annotation.asMap().values().stream()
+                        .flatMap(value -> value instanceof String[] texts ? Stream.of(texts) : Stream.of(value))
+                        .filter(value -> value instanceof String text && text.contains("${"))
+                        .forEach(text ->
+                                annotations.put(new ValueExpression(text.toString()), "@" + type.getSimpleName()));
+            }
+        });
+    }
+
+    private static void ifLoadable(Runnable inspection) {
+        try {
+            inspection.run();
+        } catch (TypeNotPresentException | LinkageError e) {
+            // A type argument or an attribute names an optional class. The rest of the bean still counts.
+        }
+    }
+
+    /** Without such an annotation nobody calls it at the start either; a {@code @Bean} method has {@code @Value} parameters too. */
+    private static boolean isInjected(Method method) {
+        return !Modifier.isStatic(method.getModifiers())
+                && INJECTING.stream().anyMatch(name -> AnnotatedElementUtils.isAnnotated(method, name));
+    }
+
+    private static @Nullable BoundNames boundNames(AnnotatedElement element, Class<?> type) {
+        ConfigurationProperties annotation =
+                AnnotatedElementUtils.findMergedAnnotation(element, ConfigurationProperties.class);
+        return annotation == null ? null : new BoundNames(annotation, type);
+    }
+}

@@ -1,0 +1,115 @@
+package dev.confab.spring;
+
+import java.lang.reflect.Method;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.util.ClassUtils;
+
+/** What the beans of one application context read from the properties, directly and through each other. Makes no bean. Thread-safe. */
+final class ContextReads {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ContextReads.class);
+    private static final BeanReads NOTHING = new BeanReads(Object.class, null);
+
+    private final ConfigurableListableBeanFactory beans;
+    private final Map<String, BeanReads> byName = new ConcurrentHashMap<>();
+
+    ContextReads(ConfigurableListableBeanFactory beans) {
+        this.beans = beans;
+    }
+
+    /** @param instance the singleton behind its proxies; null if there is none */
+    BeanReads inspect(String name, @Nullable Object instance) {
+        BeanReads reads = NOTHING;
+        try {
+            BeanDefinition definition = beans.getMergedBeanDefinition(name);
+            Class<?> type = instance != null
+                    ? instance.getClass()
+                    : definition.isAbstract() ? null : beans.getType(name, false);
+            Method factory = definition instanceof RootBeanDefinition root ? root.getResolvedFactoryMethod() : null;
+            if (type != null && !beans.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(name))) {
+                reads = new BeanReads(ClassUtils.getUserClass(type), factory);
+            }
+        } catch (RuntimeException | LinkageError e) { // Spring could not inject into it either
+            LOG.debug("cannot find out which properties bean {} reads", name, e);
+        }
+        byName.put(name, reads);
+        return reads;
+    }
+
+    BeanReads of(String name) {
+        return byName.getOrDefault(name, NOTHING);
+    }
+
+    void forget(String name) {
+        byName.remove(name);
+    }
+
+    Stream<PropertyReader> all() {
+        return byName.values().stream().flatMap(BeanReads::readers);
+    }
+
+    /** The beans from which that one computes values: those that its expressions name, and in the refresh scope those that it is given. */
+    Set<String> sourcesOf(String name, PropertySnapshot properties) {
+        return known(Stream.concat(
+                of(name).points().stream().flatMap(point -> point.expression().beanNames(properties).stream()),
+                RefreshScopeBean.dependencies(beans, name).stream()));
+    }
+
+    /** The beans that the expression names. */
+    Set<String> namedBy(ValueExpression expression, PropertySnapshot properties) {
+        return known(expression.beanNames(properties).stream());
+    }
+
+    /** The readers of these beans and of their sources. */
+    Stream<PropertyReader> behind(Collection<String> names, PropertySnapshot properties) {
+        Set<String> all = new HashSet<>(names);
+        Deque<String> open = new ArrayDeque<>(names);
+        while (!open.isEmpty()) {
+            sourcesOf(open.remove(), properties).stream().filter(all::add).forEach(open::add);
+        }
+        return all.stream().map(this::of).flatMap(BeanReads::readers);
+    }
+
+    /** The expression, and the readers of the beans that it names. */
+    Stream<PropertyReader> behind(ValueExpression expression, PropertySnapshot properties) {
+        return Stream.concat(Stream.of(expression), behind(namedBy(expression, properties), properties));
+    }
+
+    /** Returns a test of whether a change of a key of Confab reaches one of these readers. */
+    static Predicate<String> reaches(Stream<PropertyReader> readers, PropertySnapshot properties) {
+        List<Predicate<ConfigurationPropertyName>> tests =
+                readers.distinct().map(reader -> reader.reads(properties)).toList();
+        return key -> {
+            ConfigurationPropertyName name = ChangedProperties.nameOf(key);
+            return !properties.isHidden(name)
+                    && properties.withReferrers(List.of(name)).stream()
+                            .anyMatch(reached -> tests.stream().anyMatch(test -> test.test(reached)));
+        };
+    }
+
+    /** A scoped proxy stands for its target. */
+    private Set<String> known(Stream<String> names) {
+        return names.flatMap(name -> Stream.concat(Stream.of(name), Stream.of(beans.getAliases(name))))
+                .flatMap(name -> Stream.of(name, ScopedProxyUtils.getTargetBeanName(name)))
+                .filter(byName::containsKey)
+                .collect(Collectors.toSet());
+    }
+}

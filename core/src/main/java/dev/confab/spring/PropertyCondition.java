@@ -1,0 +1,117 @@
+package dev.confab.spring;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperties;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperties;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.core.annotation.AnnotationAttributes;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.core.type.classreading.CachingMetadataReaderFactory;
+import org.springframework.core.type.classreading.MetadataReaderFactory;
+import org.springframework.util.ClassUtils;
+
+/**
+ * One property of a {@code @ConditionalOnProperty}. Immutable.
+ *
+ * @param expected the value that matches; empty for any but {@code false}
+ */
+record PropertyCondition(ConfigurationPropertyName name, String expected, boolean matchesIfMissing)
+        implements PropertyReader {
+
+    private static final Set<String> CONDITIONS = Set.of("OnPropertyCondition", "OnExpressionCondition");
+    private static final Logger LOG = LoggerFactory.getLogger(PropertyCondition.class);
+
+    /**
+     * The conditions on properties that Spring Boot has evaluated, whether they matched or not, by the class or method that has them. They
+     * are read from class files: a class whose condition failed may not be loadable.
+     */
+    static Map<String, List<PropertyReader>> in(ConfigurableListableBeanFactory beans) {
+        Map<String, List<PropertyReader>> found = new LinkedHashMap<>();
+        MetadataReaderFactory classes = new CachingMetadataReaderFactory(beans.getBeanClassLoader());
+        ConditionEvaluationReport.get(beans).getConditionAndOutcomesBySource().forEach((source, outcomes) -> {
+            if (outcomes.stream()
+                    .anyMatch(one ->
+                            CONDITIONS.contains(one.getCondition().getClass().getSimpleName()))) {
+                found.put("the condition of " + ClassUtils.getShortName(source), read(classes, source));
+            }
+        });
+        return found;
+    }
+
+    /** @param source a class, or {@code Class#method} */
+    private static List<PropertyReader> read(MetadataReaderFactory classes, String source) {
+        String[] parts = source.split("#", 2);
+        List<PropertyReader> readers = new ArrayList<>();
+        try {
+            AnnotationMetadata type = classes.getMetadataReader(parts[0]).getAnnotationMetadata();
+            if (parts.length == 1) {
+                add(type, readers);
+            } else {
+                type.getAnnotatedMethods(Conditional.class.getName()).stream()
+                        .filter(method -> method.getMethodName().equals(parts[1]))
+                        .forEach(method -> add(method, readers));
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("cannot read the conditions of {}", source, e);
+        }
+        return readers;
+    }
+
+    private static void add(AnnotatedTypeMetadata element, List<PropertyReader> readers) {
+        Stream.of(
+                        element.getMergedRepeatableAnnotationAttributes(
+                                ConditionalOnProperty.class, ConditionalOnProperties.class, false),
+                        element.getMergedRepeatableAnnotationAttributes(
+                                ConditionalOnBooleanProperty.class, ConditionalOnBooleanProperties.class, false))
+                .flatMap(Set::stream)
+                .flatMap(PropertyCondition::of)
+                .forEach(readers::add);
+        element.getAnnotations().stream(ConditionalOnExpression.class)
+                .map(annotation -> new ValueExpression("#{" + annotation.getString("value") + "}"))
+                .forEach(readers::add);
+    }
+
+    private static Stream<PropertyCondition> of(AnnotationAttributes annotation) {
+        String prefix = annotation.getString("prefix").trim();
+        return Stream.of("value", "name")
+                .flatMap(attribute -> Stream.of(annotation.getStringArray(attribute)))
+                .map(name -> new PropertyCondition(
+                        ChangedProperties.nameOf(prefix + "." + name),
+                        String.valueOf(annotation.get("havingValue")),
+                        annotation.getBoolean("matchIfMissing")));
+    }
+
+    @Override
+    public Predicate<ConfigurationPropertyName> reads(PropertySnapshot properties) {
+        return name::equals;
+    }
+
+    @Override
+    public boolean differs(ConfigurationPropertyName changed, PropertySnapshot before, PropertySnapshot now) {
+        return matches(before.value(name)) != matches(now.value(name));
+    }
+
+    private boolean matches(@Nullable String value) {
+        if (value == null) {
+            return matchesIfMissing;
+        }
+        return expected.isEmpty() ? !value.equalsIgnoreCase("false") : value.equalsIgnoreCase(expected);
+    }
+}

@@ -1,0 +1,21 @@
+package dev.confab.spring;
+
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/** Something of a bean that reads properties, as far as its declaration shows. Immutable; runs no code of the application. */
+interface PropertyReader {
+
+    /** Returns a test of whether it reads a property itself, not by way of a placeholder in another. */
+    Predicate<ConfigurationPropertyName> reads(PropertySnapshot properties);
+
+    default boolean isTouchedBy(ChangedProperties changed) {
+        return changed.names().stream().anyMatch(reads(changed.snapshot()));
+    }
+
+    /** Whether it would get something else now than before, because of that property, which it reads. */
+    default boolean differs(ConfigurationPropertyName name, PropertySnapshot before, PropertySnapshot now) {
+        return !Objects.equals(before.value(name), now.value(name));
+    }
+}

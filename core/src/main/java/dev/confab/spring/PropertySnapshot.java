@@ -1,0 +1,196 @@
+package dev.confab.spring;
+
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.PropertySources;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.PropertyPlaceholderHelper;
+
+/**
+ * The properties of all sources at one moment, and which of them refer to which. Sources may run code of the application, so they are read
+ * once, here; a property that throws is left to the bean that reads it. Immutable.
+ */
+final class PropertySnapshot {
+
+    /** The name of a placeholder, and what ends it; another placeholder if the name has yet to be put together. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:$}]*)(.?)");
+
+    private static final PropertyPlaceholderHelper PLACEHOLDERS =
+            new PropertyPlaceholderHelper("${", "}", ":", '\\', true);
+    private static final String UNREADABLE = "\0unreadable";
+
+    private final Map<ConfigurationPropertyName, String> texts = new HashMap<>();
+    private final Map<String, String> ofConfab = new HashMap<>();
+    private final Map<ConfigurationPropertyName, Set<ConfigurationPropertyName>> referrers = new HashMap<>();
+    private final Set<ConfigurationPropertyName> aboveConfab = new HashSet<>();
+    private final Set<ConfigurationPropertyName> variables = new HashSet<>();
+
+    PropertySnapshot(PropertySources sources) {
+        Map<ConfigurationPropertyName, String> referring = new HashMap<>();
+        Set<String> seen = new HashSet<>();
+        boolean isAbove = sources.contains(ConfabPropertySource.NAME);
+        for (PropertySource<?> source : sources) {
+            boolean isConfab = source.getName().equals(ConfabPropertySource.NAME);
+            isAbove &= !isConfab;
+            for (String key : keys(source)) {
+                String text = seen.add(key) ? read(source, key) : null;
+                if (text == null) {
+                    continue;
+                }
+                ConfigurationPropertyName name = add(source, key, isAbove);
+                texts.putIfAbsent(name, text);
+                if (isConfab) {
+                    ofConfab.put(key, text);
+                }
+                if (text.contains("${") && (isAbove || !isHidden(name))) {
+                    referring.merge(name, text, String::concat);
+                }
+            }
+        }
+        referring.forEach((name, text) -> namesIn(text)
+                .forEach(referred -> referrers
+                        .computeIfAbsent(referred, first -> new HashSet<>())
+                        .add(name)));
+    }
+
+    private ConfigurationPropertyName add(PropertySource<?> source, String key, boolean isAbove) {
+        boolean isVariable = source instanceof SystemEnvironmentPropertySource;
+        ConfigurationPropertyName name = ChangedProperties.nameOf(isVariable ? key.replace('_', '.') : key);
+        if (isVariable) {
+            variables.add(name);
+        }
+        if (isAbove) {
+            aboveConfab.add(withoutIndex(name));
+        }
+        return name;
+    }
+
+    private static String[] keys(PropertySource<?> source) {
+        try {
+            return source instanceof EnumerablePropertySource<?> listed ? listed.getPropertyNames() : new String[0];
+        } catch (RuntimeException e) { // as a composite of sources of which one cannot list its keys
+            return new String[0];
+        }
+    }
+
+    private static @Nullable String read(PropertySource<?> source, String key) {
+        try {
+            return Objects.toString(source.getProperty(key), null);
+        } catch (RuntimeException e) {
+            return UNREADABLE;
+        }
+    }
+
+    /** The keys that Confab supplies. */
+    Set<String> keys() {
+        return ofConfab.keySet();
+    }
+
+    /** The keys of Confab that came, went or have another value than in that one. */
+    Set<String> keysChangedSince(PropertySnapshot before) {
+        return Stream.concat(keys().stream(), before.keys().stream())
+                .filter(key -> !Objects.equals(ofConfab.get(key), before.ofConfab.get(key)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether a source above Confab has that property, or any element of its list. */
+    boolean isHidden(ConfigurationPropertyName name) {
+        ConfigurationPropertyName whole = withoutIndex(name);
+        return aboveConfab.contains(whole) || aboveConfab.contains(orVariable(whole));
+    }
+
+    /** These properties, and all that refer to one of them, also by way of others. */
+    Set<ConfigurationPropertyName> withReferrers(Collection<ConfigurationPropertyName> names) {
+        Set<ConfigurationPropertyName> all = new HashSet<>(names);
+        Deque<ConfigurationPropertyName> open = new ArrayDeque<>(names);
+        while (!open.isEmpty()) {
+            referrers.getOrDefault(open.remove(), Set.of()).stream()
+                    .filter(all::add)
+                    .forEach(open::add);
+        }
+        return all;
+    }
+
+    /** The properties that placeholders in the text refer to. */
+    Set<ConfigurationPropertyName> namesIn(String text) {
+        Set<ConfigurationPropertyName> names = new HashSet<>();
+        Consumer<ConfigurationPropertyName> found = name -> {
+            names.add(name);
+            names.add(orVariable(name));
+        };
+        boolean isComposed = false;
+        Matcher placeholders = PLACEHOLDER.matcher(text);
+        for (int from = 0; placeholders.find(from); from = placeholders.end(1)) {
+            if (placeholders.group(2).equals("$")) {
+                isComposed = true;
+            } else {
+                found.accept(ChangedProperties.nameOf(placeholders.group(1)));
+            }
+        }
+        if (isComposed) {
+            resolve(text, found); // slow, so only if a name depends on another property
+        }
+        return names;
+    }
+
+    /** The value of that property with its placeholders resolved; null if it has none. */
+    @Nullable
+    String value(ConfigurationPropertyName name) {
+        String text = text(name);
+        return text == null ? null : resolve(text);
+    }
+
+    /** Random values, and others of sources that cannot list their keys, stay placeholders. */
+    String resolve(String text) {
+        return text.contains("${") ? resolve(text, name -> {}) : text;
+    }
+
+    private String resolve(String text, Consumer<ConfigurationPropertyName> lookups) {
+        try {
+            return PLACEHOLDERS.replacePlaceholders(text, placeholder -> {
+                ConfigurationPropertyName name = ChangedProperties.nameOf(placeholder);
+                lookups.accept(name);
+                return text(name);
+            });
+        } catch (IllegalArgumentException | StackOverflowError e) {
+            return text; // a bean cannot resolve it either, and says so
+        }
+    }
+
+    private @Nullable String text(ConfigurationPropertyName name) {
+        return texts.get(orVariable(name));
+    }
+
+    /** {@code app.base-url} may be the variable {@code APP_BASE_URL}. */
+    private ConfigurationPropertyName orVariable(ConfigurationPropertyName name) {
+        String text = name.toString();
+        ConfigurationPropertyName dotted = text.contains("-") ? ChangedProperties.nameOf(text.replace('-', '.')) : name;
+        return variables.contains(dotted) ? dotted : name;
+    }
+
+    private static ConfigurationPropertyName withoutIndex(ConfigurationPropertyName name) {
+        for (int i = 1; i < name.getNumberOfElements(); i++) {
+            if (name.isNumericIndex(i)
+                    || name.getElement(i, ConfigurationPropertyName.Form.UNIFORM)
+                            .equals("0")) {
+                return name.chop(i);
+            }
+        }
+        return name;
+    }
+}

@@ -1,0 +1,77 @@
+package dev.confab.spring;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.EnvironmentAware;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * A bean with Spring Cloud's {@code @RefreshScope}: it is made anew if a property changes that it reads, or that a bean reads which it is
+ * given. The scope is called by reflection, so that Spring Cloud is no dependency.
+ *
+ * @param checks they have to pass first: the scope destroys the old instance before there is a new one
+ */
+record RefreshScopeBean(ConfigurableListableBeanFactory beans, ContextReads reads, String name, List<Updatable> checks)
+        implements Updatable {
+
+    private static final String SCOPE = "refresh";
+
+    static boolean isOne(ConfigurableListableBeanFactory beans, String name) {
+        return beans.getRegisteredScope(SCOPE) != null
+                && beans.containsBeanDefinition(name)
+                && SCOPE.equals(beans.getMergedBeanDefinition(name).getScope());
+    }
+
+    /** What was injected into such a bean, or into the configuration that makes it; nothing for other beans. */
+    static Set<String> dependencies(ConfigurableListableBeanFactory beans, String name) {
+        if (!isOne(beans, name)) {
+            return Set.of();
+        }
+        BeanDefinition definition = beans.getMergedBeanDefinition(name);
+        return Stream.concat(Stream.of(name), Stream.ofNullable(definition.getFactoryBeanName()))
+                .flatMap(each -> Stream.of(beans.getDependenciesForBean(each)))
+                .collect(Collectors.toSet());
+    }
+
+    /** One that has the environment may read any property. */
+    @Override
+    public boolean isTouchedBy(ChangedProperties changed) {
+        return dependencies(beans, name).contains(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME)
+                || beans.isTypeMatch(name, EnvironmentAware.class)
+                || reads.behind(Set.of(name), changed.snapshot()).anyMatch(reader -> reader.isTouchedBy(changed));
+    }
+
+    @Override
+    public boolean update(ChangedProperties changed) {
+        boolean isGood = true;
+        for (Updatable check : checks) {
+            isGood &= check.update(changed);
+        }
+        Object scope = Objects.requireNonNull(beans.getRegisteredScope(SCOPE));
+        Method refresh = ClassUtils.getMethod(scope.getClass(), "refresh", String.class);
+        if (isGood && Boolean.TRUE.equals(ReflectionUtils.invokeMethod(refresh, scope, name))) {
+            beans.getBean(name); // now, so that a failure is seen here and not by the next request
+        }
+        return isGood;
+    }
+
+    @Override
+    public List<Failure> failures() {
+        return checks.stream().flatMap(check -> check.failures().stream()).toList();
+    }
+
+    @Override
+    public String toString() {
+        return "@RefreshScope of "
+                + (ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name);
+    }
+}

@@ -1,0 +1,53 @@
+package dev.confab.spring;
+
+import dev.confab.internal.local.BeanContainer.PendingRestart;
+import dev.confab.internal.replica.LayeredValues;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the namespace of each key that needs a restart, and logs it once. Confined to one change at a time. */
+final class RestartKeys {
+
+    private static final int LOGGED_KEYS_MAX = 20;
+    private static final Logger LOG = LoggerFactory.getLogger(RestartKeys.class);
+
+    private final Map<String, Integer> layersAtStart = new HashMap<>();
+    private Map<String, ? extends Set<String>> logged = Map.of();
+
+    RestartKeys(LayeredValues start) {
+        start.values().forEach((key, value) -> layersAtStart.put(key, start.layerOf(key)));
+    }
+
+    List<PendingRestart> become(Map<String, SortedSet<String>> keysByBean, LayeredValues now) {
+        List<PendingRestart> all = new ArrayList<>();
+        keysByBean.forEach((bean, keys) -> {
+            keys.forEach(key -> all.add(new PendingRestart(namespace(key, now), key, bean)));
+            Set<String> known = logged.get(bean);
+            List<String> news = keys.stream()
+                    .filter(key -> known == null || !known.contains(key))
+                    .toList();
+            if (!news.isEmpty()) {
+                LOG.warn(
+                        "{} needs a restart to take {}{}",
+                        bean,
+                        String.join(", ", news.subList(0, Math.min(news.size(), LOGGED_KEYS_MAX))),
+                        news.size() > LOGGED_KEYS_MAX ? " and " + (news.size() - LOGGED_KEYS_MAX) + " more" : "");
+            }
+        });
+        logged = keysByBean;
+        return List.copyOf(all);
+    }
+
+    /** The higher of the layers that had and have the key: that is where it was written or removed. */
+    private String namespace(String key, LayeredValues now) {
+        List<String> namespaces = now.namespaces();
+        int layer = Math.min(now.layerOf(key), layersAtStart.getOrDefault(key, namespaces.size()));
+        return namespaces.get(layer < namespaces.size() ? layer : 0);
+    }
+}

@@ -1,0 +1,95 @@
+package dev.confab.spring;
+
+import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.state.rollout.Candidates;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.beans.factory.UnsatisfiedDependencyException;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** Says which values of Confab a start has failed on, and fails the rollouts that brought them. Used once. */
+final class StartFailure {
+
+    private static final int KEYS_MAX = 20;
+    private static final Logger LOG = LoggerFactory.getLogger(StartFailure.class);
+
+    private final ConfabPropertySource source;
+    private final Throwable failure;
+    private final PropertySnapshot properties;
+    private final ContextReads reads;
+    private final Set<String> keys = new HashSet<>();
+
+    StartFailure(ConfabPropertySource source, ConfigurableApplicationContext context, Throwable failure) {
+        this.source = source;
+        this.failure = failure;
+        this.properties = new PropertySnapshot(context.getEnvironment().getPropertySources());
+        ConfigurableListableBeanFactory beans = context.getBeanFactory();
+        this.reads = new ContextReads(beans);
+        Stream.of(beans.getBeanDefinitionNames()).forEach(name -> reads.inspect(name, null));
+        LayeredValues values = source.beans().values();
+        keys.addAll(properties.keys());
+        keys.addAll(Candidates.keys(Candidates.forNode(values.state().candidates()), values.namespaces()));
+    }
+
+    /** If Spring names no property, any candidate that the application binds may be the cause. */
+    void report() {
+        List<PropertyReader> named = namedReaders();
+        String reason = BindFailure.reason(failure);
+        if (!named.isEmpty()) {
+            List<String> causes = keysOf(named.stream());
+            causes.stream()
+                    .limit(KEYS_MAX)
+                    .forEach(key -> LOG.error("the start failed on {}: {}", describe(key), reason));
+            source.beans().failRollouts(causes, "its start failed on " + String.join(", ", causes) + ": " + reason);
+            return;
+        }
+        String bean = failedBean();
+        keysOf(reads.behind(Set.of(bean), properties)).stream()
+                .limit(KEYS_MAX)
+                .forEach(key -> LOG.error("the start failed at bean {}, which reads {}", bean, describe(key)));
+        source.beans().failRollouts(keysOf(reads.all()), "its start failed: " + reason);
+    }
+
+    private List<PropertyReader> namedReaders() {
+        List<PropertyReader> readers = new ArrayList<>();
+        for (ConfigurationPropertyName name : BindFailure.names(failure)) {
+            Predicate<ConfigurationPropertyName> isPart = other -> name.equals(other) || name.isAncestorOf(other);
+            readers.add(any -> isPart);
+        }
+        for (Throwable cause : BindFailure.chain(failure)) {
+            if (cause instanceof UnsatisfiedDependencyException e && e.getInjectionPoint() != null) {
+                ValuePoint.of(e.getInjectionPoint(), false)
+                        .ifPresent(point ->
+                                reads.behind(point.expression(), properties).forEach(readers::add));
+            }
+        }
+        return readers;
+    }
+
+    /** The innermost; empty if the failure is not that of a bean. */
+    private String failedBean() {
+        return BindFailure.chain(failure).stream()
+                .flatMap(cause -> Stream.ofNullable(cause instanceof BeanCreationException e ? e.getBeanName() : null))
+                .reduce("", (outer, inner) -> inner);
+    }
+
+    private List<String> keysOf(Stream<PropertyReader> readers) {
+        return keys.stream()
+                .filter(ContextReads.reaches(readers, properties))
+                .sorted()
+                .toList();
+    }
+
+    private String describe(String key) {
+        return key + " of " + new LayerOrigin(source.getSource(), key);
+    }
+}

@@ -1,0 +1,64 @@
+package dev.confab.spring;
+
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/** The text of a {@code @Value} or of another annotation, with placeholders, expressions, or both. Immutable. */
+record ValueExpression(String text) implements PropertyReader {
+
+    /** As in {@code environment['k']} and {@code environment.getProperty('k', 'default')}. */
+    private static final Pattern LOOKUP =
+            Pattern.compile("\\benvironment\\s*(?:\\[|\\.\\w+\\()\\s*['\"]([^'\"]+)['\"]\\s*[\\],)]");
+
+    private static final Pattern ENVIRONMENT = Pattern.compile("\\benvironment\\b");
+
+    /** A quoted bean name, a literal, which is skipped, or a name that is not a member of something. */
+    private static final Pattern ROOT = Pattern.compile("@'([^']+)'|'[^']*'|\"[^\"]*\"|(?<![\\w.])([A-Za-z_]\\w*)");
+
+    @Override
+    public Predicate<ConfigurationPropertyName> reads(PropertySnapshot properties) {
+        Set<ConfigurationPropertyName> names = properties.namesIn(text);
+        lookups(properties).forEach(names::add);
+        return names::contains;
+    }
+
+    /** An expression that computes the name of a property may read any. */
+    @Override
+    public boolean isTouchedBy(ChangedProperties changed) {
+        return changed.isMentionedIn(text)
+                || lookups(changed.snapshot()).anyMatch(changed::contains)
+                || ENVIRONMENT
+                        .matcher(LOOKUP.matcher(code(changed.snapshot())).replaceAll(""))
+                        .find();
+    }
+
+    @Override
+    public boolean differs(ConfigurationPropertyName name, PropertySnapshot before, PropertySnapshot now) {
+        return !before.resolve(text).equals(now.resolve(text))
+                || (lookups(now).anyMatch(name::equals) && PropertyReader.super.differs(name, before, now));
+    }
+
+    /** The names in it that may be those of beans, as in {@code #{@app.size}} and {@code #{app.size}}. */
+    Set<String> beanNames(PropertySnapshot properties) {
+        return ROOT.matcher(code(properties))
+                .results()
+                .flatMap(found -> Stream.ofNullable(found.group(1) != null ? found.group(1) : found.group(2)))
+                .collect(Collectors.toSet());
+    }
+
+    private Stream<ConfigurationPropertyName> lookups(PropertySnapshot properties) {
+        return LOOKUP.matcher(code(properties)).results().map(found -> ChangedProperties.nameOf(found.group(1)));
+    }
+
+    /** Spring resolves placeholders first, so the value of a property may be an expression too. */
+    private String code(PropertySnapshot properties) {
+        String resolved = properties.resolve(text);
+        int from = resolved.indexOf("#{");
+        int to = resolved.lastIndexOf('}');
+        return from < 0 || to < from ? "" : resolved.substring(from, to);
+    }
+}

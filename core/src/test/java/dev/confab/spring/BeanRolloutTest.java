@@ -1,0 +1,203 @@
+package dev.confab.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
+import dev.confab.rollout.PendingRestarts;
+import dev.confab.rollout.RolloutPhase;
+import dev.confab.rollout.RolloutStatus;
+import dev.confab.rollout.Step;
+import dev.confab.testing.LogCapture;
+import dev.confab.testing.TestCluster;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** An application beside a leader that is none. */
+@Tag("cluster")
+final class BeanRolloutTest {
+
+    private static final String NAMESPACE = "mail";
+
+    private static volatile Runnable whileMade = () -> {};
+
+    private final List<Integer> ports = TestCluster.freePorts(2);
+    private final Confab leader =
+            Confab.start(ConfabOptions.builder().cluster("shop").build()).awaitReady(TestCluster.PATIENCE);
+
+    @TempDir
+    private Path home;
+
+    @ImportAutoConfiguration(LiveAutoConfiguration.class)
+    @EnableConfigurationProperties(Limits.class)
+    static class Beans {
+        final CompletableFuture<Void> released = new CompletableFuture<>();
+
+        @Value("${mail.retries:3}")
+        volatile int retries;
+
+        Beans() {
+            whileMade.run();
+        }
+
+        @Value("${mail.retries:3}")
+        void blockOnZero(int count) {
+            if (count == 0) {
+                released.join();
+            }
+        }
+    }
+
+    @ConfigurationProperties("limits")
+    record Limits(int soft) {}
+
+    @AfterEach
+    void end() {
+        whileMade = () -> {};
+        leader.close();
+    }
+
+    @Test
+    void shouldAbortARolloutThatABeanRejects() {
+        try (ConfigurableApplicationContext application = start()) {
+            assertThat(end(rollOut("mail.retries", "many", Duration.ofMillis(1)))
+                            .note())
+                    .contains("node mailer", "does not take mail.retries: expected int");
+
+            assertThat(end(rollOut("mail.retries", "4", Duration.ofMillis(1))).phase())
+                    .isEqualTo(RolloutPhase.PROMOTED);
+            assertThat(application.getBean(Beans.class).retries).isEqualTo(4);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldAbortARolloutThatABeanHangsOnAndNoLaterOne() {
+        try (ConfigurableApplicationContext application = start()) {
+            Confab node = application.getBean(Confab.class);
+
+            assertThat(end(rollOut("mail.retries", "0", Duration.ofMillis(1))).note())
+                    .contains("does not return");
+            assertThat(end(rollOut("limits.soft", "1", Duration.ofMillis(1))).phase())
+                    .isEqualTo(RolloutPhase.PROMOTED);
+            long revision =
+                    leader.map(NAMESPACE).put("mail.retries", "5").join().revision();
+            assertThat(leader.awaitApplied(revision, 1, TestCluster.PATIENCE)
+                            .join()
+                            .rejecting())
+                    .containsOnlyKeys("mailer");
+
+            application.getBean(Beans.class).released.complete(null);
+            await().untilAsserted(() ->
+                    assertThat(application.getBean(Beans.class).retries).isEqualTo(5));
+            await().untilAsserted(
+                            () -> assertThat(node.status().rejectedValues()).isEmpty());
+        }
+    }
+
+    @Test
+    void shouldAbortARolloutOnWhoseCandidateAStartFails() {
+        String[] id = new String[1];
+        SpringApplication application = Application.of(Beans.class);
+        application.addInitializers(context -> {
+            id[0] = rollOut("mail.retries", "many", Duration.ofMinutes(1));
+            await().until(() -> context.getEnvironment().containsProperty("mail.retries"));
+        });
+
+        assertThatThrownBy(() -> application.run(arguments())).hasMessageContaining("retries");
+
+        assertThat(end(id[0]).note()).contains("its start failed on mail.retries: expected int");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mail.retries", "limits.soft"})
+    void shouldSayWhereAValueComesFromOnWhichAStartFails(String key) {
+        long revision =
+                leader.as("alice").map(NAMESPACE).put(key, "many").join().revision();
+        try (LogCapture log = new LogCapture()) {
+            assertThatThrownBy(this::start).hasRootCauseInstanceOf(NumberFormatException.class);
+
+            assertThat(log.lines())
+                    .anyMatch(line -> line.contains("the start failed on " + key + " of mail at revision " + revision));
+        }
+    }
+
+    @Test
+    void shouldBeReadyOnlyWhenTheBeansAreMadeAndTellOthersWhatNeedsARestart() {
+        List<String> answers = new ArrayList<>();
+        whileMade = () -> answers.add(get("/ready"));
+        try (ConfigurableApplicationContext application = start()) {
+            answers.add(get("/ready"));
+            application.getBean(Confab.class).awaitLive(TestCluster.PATIENCE);
+            long revision = leader.map(NAMESPACE).put("limits.soft", "1").join().revision();
+            leader.awaitApplied(revision, 1, TestCluster.PATIENCE).join();
+
+            assertThat(answers).containsExactly("not ready, it waits for: the start of its application", "ready");
+            assertThat(leader.pendingRestarts().join().keys())
+                    .containsExactly(new PendingRestarts.Key("mailer", NAMESPACE, "limits.soft", "Limits (limits)"));
+            assertThat(get("/")).contains("NO PROBLEMS", "mail limits.soft for Limits (limits)");
+            assertThat(leader.usage(NAMESPACE).join().readers()).containsEntry("limits.soft", List.of("post"));
+        }
+    }
+
+    private ConfigurableApplicationContext start() {
+        return Application.run(Beans.class, arguments());
+    }
+
+    private String[] arguments() {
+        return new String[] {
+            "--spring.application.name=post",
+            "--confab.namespace=" + NAMESPACE,
+            "--confab.cluster=shop",
+            "--confab.node=mailer",
+            "--confab.listen=127.0.0.1:" + ports.get(0),
+            "--confab.status-page=127.0.0.1:" + ports.get(1),
+            "--confab.seeds=" + leader.status().address(),
+            "--confab.data-directory=" + home
+        };
+    }
+
+    private String rollOut(String key, String value, Duration observation) {
+        return leader.rollout()
+                .put(NAMESPACE, key, value)
+                .steps(Step.nodes(1))
+                .observe(observation)
+                .start()
+                .join();
+    }
+
+    private RolloutStatus end(String id) {
+        return leader.rollout(id).awaitEnd(TestCluster.PATIENCE).join();
+    }
+
+    private String get(String path) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + ports.get(1) + path))
+                .build();
+        return HttpClient.newHttpClient()
+                .sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .join()
+                .body()
+                .strip();
+    }
+}
