@@ -42,13 +42,19 @@ final class Container {
         Path home = Path.of(arguments[0]);
         Shared shared = Shared.valueOf(arguments[1]);
         WeakReference<ClassLoader> application = shared == Shared.NODE
-                ? deploy(Application.Guest.class, startNode(home), true)
+                ? redeploy(startNode(home))
                 : deploy(Application.class, home, shared == Shared.LIBRARY);
         for (int i = 0; i < TRIES && application.get() != null; i++) {
             System.gc();
             Thread.sleep(50);
         }
         System.exit(application.get() == null ? 0 : 1);
+    }
+
+    /** With the first deployment the node links records of its own, after which the JDK no longer refers to the application's. */
+    private static WeakReference<ClassLoader> redeploy(Confab node) throws Exception {
+        deploy(Application.Guest.class, node, true);
+        return deploy(Application.Guest.class, node, true);
     }
 
     private static Confab startNode(Path home) {
