@@ -89,6 +89,16 @@ final class ContextBeans {
         return done;
     }
 
+    /** The start has shown nothing about the beans that it did not make. */
+    void checkUnmade() {
+        ChangedProperties all = ChangedProperties.of(properties.keys(), properties);
+        known.forEach((name, bean) -> {
+            if (bean.singleton() == null && !RefreshScopeBean.isOne(beans, name)) {
+                bean.updates().forEach(runner -> runner.update(all));
+            }
+        });
+    }
+
     private void catchUp(String name, Object made) {
         ChangedProperties missed = missedWhileMade.remove(name);
         if (missed != null) {

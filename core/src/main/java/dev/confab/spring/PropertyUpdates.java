@@ -95,6 +95,7 @@ final class PropertyUpdates
         Running running = new Running(
                 new ContextBeans(of, source, lives, source.at(values, () -> snapshot(of))), new RestartKeys(values));
         contexts.put(of, running);
+        running.beans().checkUnmade();
         publish(running);
         if (isOwn) {
             start = null;

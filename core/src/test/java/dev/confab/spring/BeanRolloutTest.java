@@ -10,6 +10,7 @@ import dev.confab.rollout.PendingRestarts;
 import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.RolloutStatus;
 import dev.confab.rollout.Step;
+import dev.confab.settings.Rejection;
 import dev.confab.testing.LogCapture;
 import dev.confab.testing.TestCluster;
 import java.net.URI;
@@ -33,6 +34,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
 
 /** An application beside a leader that is none. */
 @Tag("cluster")
@@ -51,6 +53,7 @@ final class BeanRolloutTest {
 
     @ImportAutoConfiguration(LiveAutoConfiguration.class)
     @EnableConfigurationProperties(Limits.class)
+    @Import(ShopApplication.Request.class)
     static class Beans {
         final CompletableFuture<Void> released = new CompletableFuture<>();
 
@@ -140,6 +143,18 @@ final class BeanRolloutTest {
 
             assertThat(log.lines())
                     .anyMatch(line -> line.contains("the start failed on " + key + " of mail at revision " + revision));
+        }
+    }
+
+    @Test
+    void shouldRejectAtTheStartWhatWouldFailABeanThatIsMadeLater() {
+        leader.map(NAMESPACE).put("request.depth", "deep").join();
+
+        try (ConfigurableApplicationContext application = start()) {
+            await().untilAsserted(() -> assertThat(
+                            application.getBean(Confab.class).status().rejectedValues())
+                    .extracting(Rejection::key)
+                    .containsExactly("request.depth"));
         }
     }
 
