@@ -88,7 +88,7 @@ final class NodeStarter implements ApplicationListener<SpringApplicationEvent>, 
         failed.properties().beans().setStarted(false);
         try {
             if (context != null) {
-                new StartFailure(failed.properties(), context, cause).report();
+                new StartFailure(failed, context, cause).report();
             }
         } finally {
             if (context == null || !context.isActive()) {

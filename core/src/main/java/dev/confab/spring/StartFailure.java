@@ -1,10 +1,16 @@
 package dev.confab.spring;
 
+import dev.confab.Confab;
+import dev.confab.Explanation.Written;
+import dev.confab.history.AuditEntry;
+import dev.confab.history.HistoryRange;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.state.rollout.Candidates;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -20,16 +26,20 @@ import org.springframework.context.ConfigurableApplicationContext;
 final class StartFailure {
 
     private static final int KEYS_MAX = 20;
+    private static final Duration HISTORY_WAIT_MAX = Duration.ofSeconds(2);
     private static final Logger LOG = LoggerFactory.getLogger(StartFailure.class);
 
+    private final Confab confab;
     private final ConfabPropertySource source;
     private final Throwable failure;
     private final PropertySnapshot properties;
     private final ContextReads reads;
     private final Set<String> keys = new HashSet<>();
+    private Duration historyWait = HISTORY_WAIT_MAX;
 
-    StartFailure(ConfabPropertySource source, ConfigurableApplicationContext context, Throwable failure) {
-        this.source = source;
+    StartFailure(RunningNode node, ConfigurableApplicationContext context, Throwable failure) {
+        this.confab = node.confab();
+        this.source = node.properties();
         this.failure = failure;
         this.properties = new PropertySnapshot(context.getEnvironment().getPropertySources());
         ConfigurableListableBeanFactory beans = context.getBeanFactory();
@@ -90,6 +100,28 @@ final class StartFailure {
     }
 
     private String describe(String key) {
-        return key + " of " + new LayerOrigin(source.getSource(), key);
+        return source.getSource()
+                .explain(key)
+                .effective()
+                .map(held -> key + " of " + held.layer() + " at revision " + held.revision() + " by "
+                        + held.commit()
+                                .map(Written::author)
+                                .or(() -> author(held.revision()))
+                                .orElse("somebody not remembered"))
+                .orElse(key + ", which a rollout removes");
+    }
+
+    /** A node that has just started has no commits in memory, and a new one gets its history from others a moment later. */
+    private Optional<String> author(long revision) {
+        try {
+            confab.awaitHistory(historyWait);
+            historyWait = Duration.ZERO;
+            return confab.audit(HistoryRange.last(1).upTo(revision)).entries().stream()
+                    .filter(entry -> entry.isCommitted() && entry.revision() == revision)
+                    .map(AuditEntry::author)
+                    .findFirst();
+        } catch (RuntimeException e) { // the history is off, or does not reach back
+            return Optional.empty();
+        }
     }
 }

@@ -142,7 +142,8 @@ final class BeanRolloutTest {
             assertThatThrownBy(this::start).hasRootCauseInstanceOf(NumberFormatException.class);
 
             assertThat(log.lines())
-                    .anyMatch(line -> line.contains("the start failed on " + key + " of mail at revision " + revision));
+                    .anyMatch(line -> line.contains(
+                            "the start failed on " + key + " of mail at revision " + revision + " by alice"));
         }
     }
 
