@@ -91,7 +91,7 @@ final class PropertySnapshot {
     private static @Nullable String read(PropertySource<?> source, String key) {
         try {
             return Objects.toString(source.getProperty(key), null);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) { // Jasypt overflows the stack on a value that refers to itself
             return UNREADABLE;
         }
     }

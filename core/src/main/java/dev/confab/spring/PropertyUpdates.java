@@ -121,7 +121,7 @@ final class PropertyUpdates
             update(missed);
             missed.clear();
             source.onFailures(this, List.of());
-        } catch (RuntimeException | LinkageError e) {
+        } catch (RuntimeException | Error e) {
             LOG.warn("could not bring {} changed properties to the beans of this application", missed.size(), e);
             Set<String> all = Set.copyOf(missed);
             source.onFailures(this, List.of(new Failure("the application", all, all, BindFailure.reason(e))));

@@ -43,7 +43,7 @@ final class ValueBean implements Updatable {
                 try {
                     update(point, changed.snapshot());
                     failures.remove(point);
-                } catch (RuntimeException e) {
+                } catch (RuntimeException | Error e) {
                     String reason = BindFailure.reason(e);
                     LOG.warn("{} keeps its old value of {}: {}", this, point, reason);
                     failures.put(point, new Failure(cause -> isTouched(point, cause), reason));

@@ -34,6 +34,7 @@ final class RejectedValuesTest {
         "mail.retries, s3cret, @Value of mailer",
         "mail.port, s3cret, @Value of mailer",
         "mail.subject, ${password}, @Value of mailer",
+        "mail.subject, ${loop}, @Value of mailer",
         "topic, ${missing}, @Value of mailer",
         "request.depth, s3cret, @Value of request",
         "refreshed.depth, s3cret, @RefreshScope of refreshed",

@@ -238,7 +238,7 @@ class ShopApplication {
         return new Operator(confab);
     }
 
-    /** Has a property that throws, as one of Jasypt that was encrypted with another key. */
+    /** Has properties that throw as those of Jasypt do: one that was encrypted with another key, and one that refers to itself. */
     private static ConfigurableApplicationContext start() {
         SpringApplication application = Application.of(ShopApplication.class);
         application.setDefaultProperties(Map.of(
@@ -249,10 +249,12 @@ class ShopApplication {
                 "mail.default-copies", "1"));
         application.addInitializers(context -> context.getEnvironment()
                 .getPropertySources()
-                .addLast(new MapPropertySource("encrypted", Map.of("password", "")) {
+                .addLast(new MapPropertySource("encrypted", Map.of("password", "", "loop", "")) {
                     @Override
                     public @Nullable Object getProperty(String name) {
-                        if (containsProperty(name)) {
+                        if (name.equals("loop")) {
+                            throw new StackOverflowError();
+                        } else if (containsProperty(name)) {
                             throw new IllegalStateException("cannot be decrypted");
                         }
                         return null;
