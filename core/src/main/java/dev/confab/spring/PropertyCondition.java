@@ -89,11 +89,12 @@ record PropertyCondition(ConfigurationPropertyName name, String expected, boolea
     }
 
     private static Stream<PropertyCondition> of(AnnotationAttributes annotation) {
-        String prefix = annotation.getString("prefix").trim();
+        String given = annotation.getString("prefix").trim();
+        String prefix = given.isEmpty() || given.endsWith(".") ? given : given + ".";
         return Stream.of("value", "name")
                 .flatMap(attribute -> Stream.of(annotation.getStringArray(attribute)))
                 .map(name -> new PropertyCondition(
-                        ChangedProperties.nameOf(prefix + "." + name),
+                        ChangedProperties.nameOf(prefix + name),
                         String.valueOf(annotation.get("havingValue")),
                         annotation.getBoolean("matchIfMissing")));
     }

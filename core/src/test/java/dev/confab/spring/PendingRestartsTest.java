@@ -33,6 +33,7 @@ final class PendingRestartsTest {
         "mail.port, 587, @Value of mailer",
         "mail.cron, @daily, @Scheduled of mailer",
         "audit.enabled, true, the condition of ShopApplication#audit",
+        "archive, tape, the condition of ShopApplication#archive",
     })
     void shouldNameAKeyThatABeanTakesOnlyAtAStart(String key, String value, String bean) {
         Confab confab = operator.confab();
@@ -54,6 +55,7 @@ final class PendingRestartsTest {
         "pool.max-size, 8", // as in the file
         "mail.port, 25", // as the default
         "audit.enabled, false",
+        "archive, DISK",
         "limits.soft, 2", // the command line counts
         "pool.colour, red",
         "rates.per-second, 2",

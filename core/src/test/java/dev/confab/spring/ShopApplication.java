@@ -234,6 +234,12 @@ class ShopApplication {
     }
 
     @Bean
+    @ConditionalOnProperty(name = "archive", havingValue = "disk", matchIfMissing = true)
+    StringBuilder archive() {
+        return new StringBuilder();
+    }
+
+    @Bean
     Operator operator(Confab confab) {
         return new Operator(confab);
     }
