@@ -1,6 +1,7 @@
 package dev.confab;
 
 import dev.confab.internal.node.Node;
+import dev.confab.internal.rollout.Forecast;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.SystemNamespaces;
@@ -16,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A change that a few nodes or requests get first. Its values, the <i>candidates</i>, lie beside the stable ones. The leader widens the
@@ -23,6 +26,8 @@ import java.util.concurrent.CompletableFuture;
  * aborts it too. Not thread-safe; make a new one for each start.
  */
 public final class Rollout {
+
+    private static final Logger log = LoggerFactory.getLogger(Rollout.class);
 
     private final List<Operation> operations = new ArrayList<>();
     private WriteContext context;
@@ -90,7 +95,8 @@ public final class Rollout {
     }
 
     /**
-     * What {@link #start} would do, by what this node has now. Asks nobody and writes nothing.
+     * What {@link #start} would do with the nodes that are there now. Writes nothing. It asks all nodes which keys they read, and blocks
+     * for about a second if one does not answer.
      *
      * @throws IllegalArgumentException as {@link #start}; refusals are in the preview
      */
@@ -98,7 +104,12 @@ public final class Rollout {
         Node node = context.node();
         Command.StartRollout command = command();
         DryRun dryRun = context.dryRun(command);
-        List<String> plan = node.rollouts().statuses().describe(command);
+        List<String> plan = node.surveys()
+                .forecast(command)
+                .thenApply(Forecast::lines)
+                .exceptionally(failure -> List.of(
+                        "the nodes could not be asked: " + failure.getCause().getMessage()))
+                .join();
         return new RolloutPreview(
                 dryRun.differences(),
                 plan,
@@ -106,7 +117,7 @@ public final class Rollout {
     }
 
     /**
-     * Starts it. It goes on if this node is closed.
+     * Starts it, and logs the warnings of its {@link #preview}. It goes on if this node is closed.
      *
      * @return a future of its id. It fails as those of {@link ConfigMap} do, also if the candidates break the schema; with {@link
      *     dev.confab.rollout.RolloutException} if a namespace has an open rollout, a key has a temporary value, or nothing would change;
@@ -114,8 +125,19 @@ public final class Rollout {
      * @throws IllegalArgumentException if it has no keys or no steps, or steps or observation time are not allowed
      */
     public CompletableFuture<String> start() {
-        Command command = command();
-        return context.node().calls().answer(() -> context.write(command).thenApply(Rollout::id));
+        Command.StartRollout command = command();
+        return context.node().calls().answer(() -> start(context, command));
+    }
+
+    /** The nodes are asked first: afterwards those with the candidates would count as taken. The start does not wait for them. */
+    private static CompletableFuture<String> start(WriteContext context, Command.StartRollout command) {
+        CompletableFuture<Forecast> forecast = context.node().surveys().forecast(command);
+        CompletableFuture<String> started = context.write(command).thenApply(Rollout::id);
+        started.thenAcceptBoth(
+                forecast,
+                (id, expected) -> expected.warnings()
+                        .forEach(warning -> log.warn("rollout {}: {}; {}", id, warning, expected.end())));
+        return started;
     }
 
     private static String id(Outcome started) {

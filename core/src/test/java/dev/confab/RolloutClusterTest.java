@@ -183,6 +183,30 @@ final class RolloutClusterTest {
                 .contains("aborted", "a setting rejects pool");
     }
 
+    @Test
+    void shouldPreviewAndChooseAReaderBeforeAListenerOnTheWholeNamespace() {
+        cluster.nodes().forEach(node -> node.map("app").listen(Watch.key("pool"), event -> {}));
+        try (Confab other =
+                Confab.start(canary(cluster.addresses().get(0)).build()).awaitReady(PATIENCE)) {
+            other.map("app").listen(Watch.namespace(), event -> {});
+            awaitPeers(3);
+            Rollout rollout = rollout("20").put("app", "unread", "1");
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(rollout.preview().plan())
+                            .containsExactly(
+                                    "to nodes: 4 now, of which 2 can have it before the promotion",
+                                    "step 1: 1 node, with 1 of the 3 that read the keys, observed for 5m",
+                                    "step 2: 2 nodes, with 1 of the 3 that read the keys, observed for 5m",
+                                    "warning: no node is known to read app unread",
+                                    "then it is promoted for everybody"));
+            RolloutControl control = cluster.node(0).rollout(rollout.start().join());
+
+            await().atMost(PATIENCE).until(() -> control.status().step() == 1);
+            assertThat(control.status().nodes()).singleElement().asString().startsWith("node-");
+        }
+    }
+
     private void awaitPeers(int count) {
         await().atMost(PATIENCE)
                 .until(() ->

@@ -169,6 +169,17 @@ final class RolloutTest {
         assertThatThrownBy(waits.get(100)::join).hasCauseInstanceOf(BoundExceededException.class);
     }
 
+    @Test
+    void shouldNotPromiseAPromotionOnOneNode() {
+        Rollout rollout = confab.rollout().put("app", "a", "1").steps(Step.nodes(1));
+
+        assertThat(rollout.preview().toString())
+                .contains("warning: no node can try it")
+                .endsWith("it would pause before the first step, and not be promoted\n");
+        confab.close();
+        assertThat(rollout.preview().plan()).singleElement().asString().contains("could not be asked");
+    }
+
     private Rollout rollout(String key, String value) {
         return confab.rollout().put("app", key, value).to(Audience.requests()).steps(Step.percent(100));
     }

@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What a rollout would do if it were started now, by what one node knows. Immutable.
+ * What a rollout would do if it were started now, with the nodes that are there. Immutable.
  *
  * @param changes the stable values against the candidates, by namespace
- * @param plan the audience and each step, a line each, for people
+ * @param plan for people, a line each: the audience, the steps, lines that begin with {@code warning: }, and last what would become of it
  * @param failure what its start would fail with
  */
 public record RolloutPreview(

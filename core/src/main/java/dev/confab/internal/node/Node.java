@@ -172,7 +172,8 @@ public final class Node implements AutoCloseable {
                 readiness,
                 !isObserver);
         Survey survey = new Survey(name, transport, threads.loop(), System::nanoTime);
-        this.rollouts = new NodeRollouts(context, reads, survey, System::nanoTime);
+        this.rollouts =
+                new NodeRollouts(context, reads, survey, () -> voterLifecycle().isVoting(), System::nanoTime);
         this.surveys = new Surveys(context, reads, survey, rollouts);
         this.writer = new Writer(commandSender, replica, catchUp, threads, System::nanoTime, rollouts::allShown);
         this.checkedWrites = new CheckedWrites(writer, replica, new NodeChecks(), threads.checks(), System::nanoTime);

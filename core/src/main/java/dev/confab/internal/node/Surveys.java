@@ -3,7 +3,9 @@ package dev.confab.internal.node;
 import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.local.PendingFutures;
 import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.rollout.Forecast;
 import dev.confab.internal.rollout.NodeRollouts;
+import dev.confab.internal.state.Command;
 import dev.confab.internal.usage.AdoptionSurvey;
 import dev.confab.internal.usage.RestartSurvey;
 import dev.confab.internal.usage.UsageSurvey;
@@ -55,6 +57,10 @@ public final class Surveys {
 
     public CompletableFuture<Evidence> evidence(String rollout) {
         return onLoop(() -> rollouts.evidence(rollout));
+    }
+
+    public CompletableFuture<Forecast> forecast(Command.StartRollout start) {
+        return onLoop(() -> rollouts.forecast(start));
     }
 
     public CompletableFuture<RolloutStatus> awaitEnd(String rollout, Duration atMost) {

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +35,8 @@ final class CandidateTrials implements CandidateFaults {
     private static final Logger log = LoggerFactory.getLogger(CandidateTrials.class);
     private static final long STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Writes of this node wait for the candidates, so a disk that hangs must not hold these back. */
-    private static final long SAVE_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+    /** Writes of this node wait for the candidates, so a disk or check that hangs must not hold these back. */
+    private static final long PREPARE_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
     private final Member self;
     private final Host host;
@@ -45,16 +46,17 @@ final class CandidateTrials implements CandidateFaults {
     private @Nullable Namespace seenRollouts;
     private CompletableFuture<Void> saved = CompletableFuture.completedFuture(null);
     private CompletableFuture<Void> taken = CompletableFuture.completedFuture(null);
-    private long saveDeadlineNanos;
+    private long takeDeadlineNanos;
     private long nextStepNanos;
 
     /**
      * What it needs of its node.
      *
      * @param hasTold whether settings and listeners have all up to a revision
+     * @param isStarted whether the application has started, as far as that is known
      * @param disk runs what blocks on the disk, in order
      */
-    record Host(CandidateOverlay overlay, LongPredicate hasTold, Executor disk) {}
+    record Host(CandidateOverlay overlay, LongPredicate hasTold, BooleanSupplier isStarted, Executor disk) {}
 
     CandidateTrials(Member self, Host host, TrialsFile file, HealthChecks checks) {
         this.self = self;
@@ -90,22 +92,28 @@ final class CandidateTrials implements CandidateFaults {
                     .forEach(rollout -> begin(rollout, nowNanos));
             save(disk, nowNanos);
         }
-        if (!taken.isDone() && (saved.isDone() || nowNanos - saveDeadlineNanos >= 0)) {
+        if (!taken.isDone() && (isPrepared() || nowNanos - takeDeadlineNanos >= 0)) {
             trials.forEach((id, trial) -> takeIfWaiting(id, trial, nowNanos));
             taken.complete(null);
         }
     }
 
+    private boolean isPrepared() {
+        return saved.isDone()
+                && trials.values().stream()
+                        .allMatch(trial -> trial.phase() != Trial.Phase.WAITING || trial.hasBaseline());
+    }
+
     private void begin(RolloutRecord rollout, long nowNanos) {
         String id = rollout.id();
-        Trial trial = new Trial(file.get(id), rollout.plan().observation());
+        Trial trial = new Trial(file.get(id), rollout.plan(), checks.baseline(nowNanos));
         trials.put(id, trial);
         nextStepNanos = nowNanos;
         if (trial.phase() == Trial.Phase.GIVEN_UP) {
             log.warn("[{}] {}", self.id(), givenUp(id, trial));
         } else if (taken.isDone()) {
             taken = new CompletableFuture<>();
-            saveDeadlineNanos = nowNanos + SAVE_NANOS_MAX;
+            takeDeadlineNanos = nowNanos + PREPARE_NANOS_MAX;
         }
     }
 
@@ -152,7 +160,7 @@ final class CandidateTrials implements CandidateFaults {
         if (!trial.isShown()) {
             return;
         }
-        trial.step(host.hasTold(), checks, nowNanos);
+        trial.step(host.hasTold(), host.isStarted().getAsBoolean(), checks, nowNanos);
         if (!trial.isShown()) {
             log.warn("[{}] {}", self.id(), givenUp(id, trial));
             host.overlay().giveUp(id);

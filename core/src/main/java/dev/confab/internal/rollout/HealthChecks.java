@@ -5,7 +5,9 @@ import dev.confab.replica.BoundExceededException;
 import dev.confab.rollout.HealthCheck;
 import dev.confab.watch.Subscription;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The checks of the application. They run on the threads for listeners, and only while the node has candidates. Thread-safe. */
+/** The checks of the application. They run on the threads for listeners, and only while the node has candidates or is about to take some. Thread-safe. */
 final class HealthChecks {
 
     static final int CHECKS_MAX = 100;
@@ -27,7 +29,12 @@ final class HealthChecks {
     private final List<Check> checks = new CopyOnWriteArrayList<>();
 
     /** One call of a check, and a future of what was wrong. */
-    private record Run(long beganNanos, CompletableFuture<Optional<String>> fault) {}
+    private record Run(long beganNanos, CompletableFuture<Optional<String>> fault) {
+
+        boolean hasPassed() {
+            return fault.isDone() && fault.join().isEmpty();
+        }
+    }
 
     /** Confined to the node loop. */
     private static final class Check {
@@ -39,6 +46,19 @@ final class HealthChecks {
         Check(String name, HealthCheck code) {
             this.name = name;
             this.code = code;
+        }
+
+        boolean hasPassedAfter(Run earlier) {
+            return finished != null && finished.beganNanos() - earlier.beganNanos() > 0 && finished.hasPassed();
+        }
+
+        Optional<String> faultSince(long sinceNanos, long nowNanos) {
+            if (running != null && nowNanos - running.beganNanos() > RUN_MAX.toNanos()) {
+                return Optional.of("check " + name + " did not return within " + Wording.duration(RUN_MAX));
+            }
+            return finished != null && finished.beganNanos() - sinceNanos >= 0
+                    ? finished.fault().join()
+                    : Optional.empty();
         }
     }
 
@@ -75,20 +95,50 @@ final class HealthChecks {
         }
     }
 
-    /** What is wrong by a check that began at that time or later, or by one that hangs. */
-    Optional<String> faultSince(long sinceNanos, long nowNanos) {
-        return checks.stream()
-                .flatMap(check -> faultSince(check, sinceNanos, nowNanos).stream())
-                .findFirst();
+    boolean isEmpty() {
+        return checks.isEmpty();
     }
 
-    private static Optional<String> faultSince(Check check, long sinceNanos, long nowNanos) {
-        if (check.running != null && nowNanos - check.running.beganNanos() > RUN_MAX.toNanos()) {
-            return Optional.of("check " + check.name + " did not return within " + Wording.duration(RUN_MAX));
+    /** Runs the checks before the node takes candidates, to learn which of them fail without. */
+    Baseline baseline(long nowNanos) {
+        run(nowNanos);
+        Baseline baseline = new Baseline();
+        checks.forEach(check -> baseline.notPassed.put(check, Objects.requireNonNull(check.running)));
+        return baseline;
+    }
+
+    /** The checks as one trial sees them. One that failed before the trial is not blamed on it until it has passed once. */
+    final class Baseline {
+
+        private final Map<Check, Run> notPassed = new LinkedHashMap<>();
+
+        boolean isComplete() {
+            return notPassed.values().stream().allMatch(run -> run.fault().isDone());
         }
-        return check.finished != null && check.finished.beganNanos() - sinceNanos >= 0
-                ? check.finished.fault().join()
-                : Optional.empty();
+
+        /** The name of a check that failed before the trial and has not passed since. */
+        Optional<String> stillFailing() {
+            forgetPassed();
+            return notPassed.keySet().stream().map(check -> check.name).findFirst();
+        }
+
+        /** What is wrong by a check that began at that time or later, or by one that hangs. */
+        Optional<String> faultSince(long sinceNanos, long nowNanos) {
+            forgetPassed();
+            return checks.stream()
+                    .filter(check -> !notPassed.containsKey(check))
+                    .flatMap(check -> check.faultSince(sinceNanos, nowNanos).stream())
+                    .findFirst();
+        }
+
+        private void forgetPassed() {
+            notPassed.entrySet().removeIf(entry -> {
+                Check check = entry.getKey();
+                return !checks.contains(check)
+                        || entry.getValue().hasPassed()
+                        || check.hasPassedAfter(entry.getValue());
+            });
+        }
     }
 
     /** How much of the time since then all checks have covered. */

@@ -2,12 +2,12 @@ package dev.confab.internal.rollout;
 
 /** How the last run of this node ended with the candidates of a rollout. The names are in the {@link TrialsFile}. */
 enum LastRun {
-    /** It did not have them, or outlived the first minute. */
+    /** It did not have them, or outlived its probation. */
     WELL(""),
-    /** It was closed within a minute. That may be a deployment, or a start that failed and ran its shutdown hooks. */
+    /** It was closed during its probation. That may be a deployment, or a start that failed and ran its shutdown hooks. */
     CLOSED(""),
     DIED("it died after it took the candidates"),
-    ENDED_TWICE("it ended twice within a minute of taking the candidates"),
+    ENDED_TWICE("it ended twice soon after it took the candidates"),
     UNWELL("it was unwell with the candidates before it restarted");
 
     private final String fault;

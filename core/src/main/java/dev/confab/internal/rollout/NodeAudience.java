@@ -26,6 +26,11 @@ public final class NodeAudience {
                                 .containsAll(audience.labels().entrySet()));
     }
 
+    /** Its label {@code application}. Nodes without one count as one application. */
+    static String application(Member node) {
+        return node.nodeMetadata().labels().getOrDefault("application", "");
+    }
+
     /** Whether that node is to have the candidates now. */
     static boolean includes(RolloutRecord rollout, Member node) {
         String name = node.id().name();
@@ -49,11 +54,6 @@ public final class NodeAudience {
                     ? "it is not among the " + rollout.plan().audience()
                     : "it is a command";
         }
-        return rollout.progress()
-                        .admission()
-                        .excludedVoters()
-                        .contains(node.id().name())
-                ? "voters come last, and only a minority before promotion"
-                : "no step has included it yet";
+        return "no step has included it yet; readers come first, voters come last, and only a minority of them";
     }
 }

@@ -5,7 +5,7 @@ import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.state.rollout.Rollouts;
 import java.util.BitSet;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,27 +14,41 @@ import java.util.Optional;
  *
  * @param start differs with each start of the node
  * @param canVote whether it has a data directory
+ * @param hasCheck whether its application has registered a check
  */
-record NodeReport(long start, boolean canVote, Map<String, Finding> byRollout) {
+record NodeReport(long start, boolean canVote, Role role, boolean hasCheck, Map<String, Finding> byRollout) {
 
     static final String SUBJECT = "rollouts.report";
 
+    /** Stands for the id of a rollout that has not started: its keys come with the question. */
+    static final String PREVIEW = "";
+
     private static final int FORMAT = 1;
+    private static final int TEXT_BYTES_MAX = 4 * Trial.FAULT_CHARS_MAX;
+
+    /** Sent as its ordinal. */
+    enum Role {
+        /** Release 0.2.0 does not say. */
+        UNKNOWN,
+        FOLLOWER,
+        VOTER,
+        LEADER
+    }
 
     /**
      * What it says about one.
      *
-     * @param keysRead which candidates would reach a setting or listener here, numbered by namespace and key; never changed
      * @param wellNanos for how long it has had the candidates and passed its checks; negative if it has not applied them
      * @param servedStep the last step at which it stayed well for the observation time after a request read a candidate
      * @param fault what went wrong; empty if nothing did
+     * @param delay why it does not count as well at present; empty if it does, or does not say
      */
-    record Finding(BitSet keysRead, long wellNanos, int servedStep, String fault) {
+    record Finding(KeyUse keys, long wellNanos, int servedStep, String fault, String delay) {
 
         static final long NOT_APPLIED = -1;
 
-        static Finding without(BitSet keysRead) {
-            return new Finding(keysRead, NOT_APPLIED, 0, "");
+        static Finding without(KeyUse keys) {
+            return new Finding(keys, NOT_APPLIED, 0, "", "");
         }
     }
 
@@ -43,6 +57,7 @@ record NodeReport(long start, boolean canVote, Map<String, Finding> byRollout) {
         return Optional.ofNullable(byRollout.get(rollout));
     }
 
+    /** Release 0.2.0 reads the first part and skips the second, which has the findings in the same order. */
     byte[] encode() {
         WireWriter writer = WireWriter.create()
                 .writeByte(FORMAT)
@@ -50,10 +65,15 @@ record NodeReport(long start, boolean canVote, Map<String, Finding> byRollout) {
                 .writeBoolean(canVote)
                 .writeCount(byRollout.size());
         byRollout.forEach((id, finding) -> writer.writeString(id)
-                .writeBytes(finding.keysRead.toByteArray())
+                .writeBytes(finding.keys.reached().toByteArray())
                 .writeLong(finding.wellNanos)
                 .writeCount(finding.servedStep)
                 .writeString(finding.fault));
+
+        writer.writeCount(role.ordinal()).writeBoolean(hasCheck);
+        byRollout.forEach((id, finding) -> writer.writeBytes(finding.keys.read().toByteArray())
+                .writeBytes(finding.keys.needingRestart().toByteArray())
+                .writeString(finding.delay));
         return writer.toBytes();
     }
 
@@ -61,17 +81,36 @@ record NodeReport(long start, boolean canVote, Map<String, Finding> byRollout) {
         return MessageReader.read(WireReader.of(bytes), "reports on rollouts", FORMAT, reader -> {
             long start = reader.readLong();
             boolean canVote = reader.readBoolean();
-            Map<String, Finding> findings = new HashMap<>();
-            for (int left = reader.readCount(Rollouts.OPEN_MAX); left > 0; left--) {
-                findings.put(
-                        reader.readString(bytes.length),
-                        new Finding(
-                                BitSet.valueOf(reader.readBytes(bytes.length)),
-                                reader.readLong(),
-                                reader.readCount(Integer.MAX_VALUE),
-                                reader.readString(4 * Trial.FAULT_CHARS_MAX)));
+            Map<String, Finding> findings = new LinkedHashMap<>();
+            for (int left = reader.readCount(Rollouts.OPEN_MAX + 1); left > 0; left--) {
+                findings.put(reader.readString(bytes.length), readFirstPart(reader));
             }
-            return new NodeReport(start, canVote, findings);
+            if (reader.remaining() == 0) {
+                return new NodeReport(start, canVote, Role.UNKNOWN, false, findings);
+            }
+
+            Role role = Role.values()[reader.readCount(Role.values().length - 1)];
+            boolean hasCheck = reader.readBoolean();
+            findings.replaceAll((id, first) -> readSecondPart(reader, first));
+            return new NodeReport(start, canVote, role, hasCheck, findings);
         });
+    }
+
+    private static Finding readFirstPart(WireReader reader) {
+        return new Finding(
+                new KeyUse(readBits(reader), new BitSet(), new BitSet()),
+                reader.readLong(),
+                reader.readCount(Integer.MAX_VALUE),
+                reader.readString(TEXT_BYTES_MAX),
+                "");
+    }
+
+    private static Finding readSecondPart(WireReader reader, Finding first) {
+        KeyUse keys = new KeyUse(first.keys.reached(), readBits(reader), readBits(reader));
+        return new Finding(keys, first.wellNanos, first.servedStep, first.fault, reader.readString(TEXT_BYTES_MAX));
+    }
+
+    private static BitSet readBits(WireReader reader) {
+        return BitSet.valueOf(reader.readBytes(reader.remaining()));
     }
 }

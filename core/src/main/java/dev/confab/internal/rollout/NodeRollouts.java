@@ -11,7 +11,6 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
-import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
@@ -23,15 +22,14 @@ import dev.confab.rollout.RolloutStatus;
 import dev.confab.watch.Subscription;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** What every node does for rollouts: takes candidates, reports on them, describes them. Thread-safe unless a method says otherwise. */
 public final class NodeRollouts implements Steppable {
@@ -39,6 +37,7 @@ public final class NodeRollouts implements Steppable {
     private final NodeContext context;
     private final ReadPath reads;
     private final Survey survey;
+    private final BooleanSupplier isVoter;
     private final LongSupplier nanoTime;
     private final long start;
     private final HealthChecks checks;
@@ -50,12 +49,14 @@ public final class NodeRollouts implements Steppable {
     private record EndWait(String rollout, CompletableFuture<Void> over) {}
 
     /** Blocks on the disk. Call it before anything can change the replica. */
-    public NodeRollouts(NodeContext context, ReadPath reads, Survey survey, LongSupplier nanoTime) {
+    public NodeRollouts(
+            NodeContext context, ReadPath reads, Survey survey, BooleanSupplier isVoter, LongSupplier nanoTime) {
         NodeThreads threads = context.threads();
         DataDirectory directory = context.directory();
         this.context = context;
         this.reads = reads;
         this.survey = survey;
+        this.isVoter = isVoter;
         this.nanoTime = nanoTime;
         this.start = context.gossip().self().incarnation();
         this.checks = new HealthChecks(threads.listeners());
@@ -64,6 +65,7 @@ public final class NodeRollouts implements Steppable {
                 new CandidateTrials.Host(
                         reads.readableState(),
                         reads::hasTold,
+                        reads.beans()::isStarted,
                         task -> threads.disk().run(task, Duration.ZERO)),
                 new TrialsFile(directory == null ? null : directory.path()),
                 checks);
@@ -71,9 +73,10 @@ public final class NodeRollouts implements Steppable {
         reads.settings().reportTo(trials);
         reads.watches().reportTo(trials);
         trials.start(nanoTime.getAsLong());
-        survey.answer(
-                NodeReport.SUBJECT,
-                question -> CompletableFuture.supplyAsync(() -> report().encode(), threads.checks()));
+        survey.answer(NodeReport.SUBJECT, question -> {
+            RolloutKeys previewed = question.remaining() == 0 ? null : RolloutKeys.decode(question);
+            return CompletableFuture.supplyAsync(() -> report(previewed).encode(), threads.checks());
+        });
     }
 
     /** What a write waits for when the replica has reached its decision: this node's candidates, then the settings. On the loop. */
@@ -130,6 +133,25 @@ public final class NodeRollouts implements Steppable {
                         id, nodes.stream().map(node -> node.member().id()).toList()));
     }
 
+    /** Asks all nodes what a rollout would mean for them. On the loop. */
+    public CompletableFuture<Forecast> forecast(Command.StartRollout start) {
+        State stable = reads.stableState();
+        RolloutKeys keys = RolloutKeys.ofPreview(stable, start);
+        List<MemberView> nodes = List.copyOf(context.gossip().members().values());
+        return Reports.askAbout(keys, survey, context.gossip().applications())
+                .thenApplyAsync(
+                        reports -> new Forecaster(start, keys)
+                                .forecast(
+                                        nodes.stream().map(MemberView::member).toList(),
+                                        reports,
+                                        VoterRisk.reported(
+                                                stable,
+                                                nodes,
+                                                reports,
+                                                context.route().leader())),
+                        context.threads().checks());
+    }
+
     /** How that rollout stands at its end, or after that time. On the loop. */
     public CompletableFuture<RolloutStatus> awaitEnd(String id, Duration atMost) {
         RolloutStatuses.require(context.replica().state(), id);
@@ -166,35 +188,27 @@ public final class NodeRollouts implements Steppable {
         trials.close(nanoTime.getAsLong());
     }
 
-    private NodeReport report() {
+    private NodeReport report(@Nullable RolloutKeys previewed) {
         State stable = reads.stableState();
-        return new NodeReport(
-                start,
-                context.directory() != null,
-                Rollouts.open(stable).stream()
-                        .collect(Collectors.toMap(RolloutRecord::id, rollout -> finding(stable, rollout))));
+        Map<String, NodeReport.Finding> findings = new HashMap<>();
+        Rollouts.open(stable).forEach(rollout -> findings.put(rollout.id(), finding(stable, rollout)));
+        if (previewed != null) {
+            findings.put(NodeReport.PREVIEW, NodeReport.Finding.without(KeyUse.of(reads, previewed)));
+        }
+        return new NodeReport(start, context.directory() != null, role(), !checks.isEmpty(), findings);
     }
 
     private NodeReport.Finding finding(State stable, RolloutRecord rollout) {
-        BitSet keysRead = keysRead(Candidates.of(stable, rollout));
-        return trials.find(rollout.id())
-                .map(trial -> trial.finding(keysRead))
-                .orElse(NodeReport.Finding.without(keysRead));
+        KeyUse keys = KeyUse.of(reads, RolloutKeys.of(stable, rollout));
+        return trials.find(rollout.id()).map(trial -> trial.finding(keys)).orElse(NodeReport.Finding.without(keys));
     }
 
-    private BitSet keysRead(Candidates candidates) {
-        BitSet read = new BitSet();
-        int number = 0;
-        for (String namespace : new TreeSet<>(candidates.namespaces())) {
-            Set<String> keys = new TreeSet<>(candidates.valuesIn(namespace).keySet());
-            Set<String> watched =
-                    candidates.isForNode() ? reads.watches().usage(namespace).reached(keys) : Set.of();
-            Predicate<String> isRead =
-                    reads.settings().usage().reaches(namespace).or(watched::contains);
-            for (String key : keys) {
-                read.set(number++, isRead.test(key));
-            }
+    private NodeReport.Role role() {
+        if (!isVoter.getAsBoolean()) {
+            return NodeReport.Role.FOLLOWER;
         }
-        return read;
+        boolean leads =
+                context.route().leader().equals(Optional.of(context.options().node()));
+        return leads ? NodeReport.Role.LEADER : NodeReport.Role.VOTER;
     }
 }

@@ -7,7 +7,6 @@ import dev.confab.rollout.Evidence;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -27,11 +26,20 @@ record Reports(Map<PeerId, NodeReport> byNode, Set<PeerId> outdated) {
 
     /** Asks those nodes. On the node loop, where the future completes. */
     static CompletableFuture<Reports> ask(Survey survey, Collection<MemberView> nodes) {
+        return ask(survey, nodes, new byte[0]);
+    }
+
+    /** As {@link #ask}, and also about those keys; see {@link NodeReport#PREVIEW}. */
+    static CompletableFuture<Reports> askAbout(RolloutKeys keys, Survey survey, Collection<MemberView> nodes) {
+        return ask(survey, nodes, keys.encode());
+    }
+
+    private static CompletableFuture<Reports> ask(Survey survey, Collection<MemberView> nodes, byte[] question) {
         Map<PeerId, NodeReport> byNode = new HashMap<>();
         return survey.ask(
                         nodes,
                         NodeReport.SUBJECT,
-                        new byte[0],
+                        question,
                         (node, answer) -> byNode.put(node, NodeReport.decode(answer)))
                 .thenApply(outdated -> new Reports(byNode, outdated));
     }
@@ -44,6 +52,25 @@ record Reports(Map<PeerId, NodeReport> byNode, Set<PeerId> outdated) {
         return Optional.ofNullable(byNode.get(node)).flatMap(report -> report.about(rollout));
     }
 
+    KeyUse keyUse(PeerId node, String rollout) {
+        return finding(node, rollout).map(NodeReport.Finding::keys).orElse(KeyUse.NONE);
+    }
+
+    boolean hasCheck(PeerId node) {
+        NodeReport report = byNode.get(node);
+        return report != null && report.hasCheck();
+    }
+
+    NodeReport.Role role(PeerId node) {
+        NodeReport report = byNode.get(node);
+        return report == null ? NodeReport.Role.UNKNOWN : report.role();
+    }
+
+    boolean canVote(PeerId node) {
+        NodeReport report = byNode.get(node);
+        return report != null && report.canVote();
+    }
+
     /** What those nodes said about that rollout. */
     Evidence evidence(String rollout, Collection<PeerId> nodes) {
         SortedMap<String, Duration> well = new TreeMap<>();
@@ -51,7 +78,7 @@ record Reports(Map<PeerId, NodeReport> byNode, Set<PeerId> outdated) {
         List<String> pending = new ArrayList<>();
         List<String> silent = new ArrayList<>();
         for (PeerId node : nodes) {
-            NodeReport.Finding finding = finding(node, rollout).orElse(NodeReport.Finding.without(new BitSet()));
+            NodeReport.Finding finding = finding(node, rollout).orElse(NodeReport.Finding.without(KeyUse.NONE));
             if (!finding.fault().isEmpty()) {
                 unwell.put(node.name(), finding.fault());
             } else if (finding.wellNanos() >= 0) {

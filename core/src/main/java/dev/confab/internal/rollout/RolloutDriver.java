@@ -1,5 +1,6 @@
 package dev.confab.internal.rollout;
 
+import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.SerialExecutor;
@@ -14,6 +15,7 @@ import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.Request;
+import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutRecord;
@@ -25,10 +27,12 @@ import dev.confab.model.Outcome;
 import dev.confab.model.RequestId;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -58,6 +62,7 @@ public final class RolloutDriver implements Steppable {
     private final Random random;
     private final LongSupplier nanoTime;
     private final Map<String, RolloutJudge> judges = new LinkedHashMap<>();
+    private final Set<PeerId> leftSinceRound = new HashSet<>();
     private CompletableFuture<?> round = CompletableFuture.completedFuture(null);
     private long seenRevision;
     private long nextRoundNanos;
@@ -76,7 +81,11 @@ public final class RolloutDriver implements Steppable {
         Ledger own = voters.ledger();
         if (own == null || !Rollouts.isAnyOpen(context.replica().state())) {
             judges.clear();
-        } else if (nanosUntilDue() <= 0) {
+            leftSinceRound.clear();
+            return;
+        }
+        noteLeaves();
+        if (nanosUntilDue() <= 0) {
             long term = ledTerm(own);
             beginRound(term);
             if (term > 0) {
@@ -93,6 +102,15 @@ public final class RolloutDriver implements Steppable {
         return revisionOfRollouts() == seenRevision ? nextRoundNanos - nanoTime.getAsLong() : 0;
     }
 
+    /** At each tick: a node that restarts quickly is back before the next round, and would look as if it had crashed. */
+    private void noteLeaves() {
+        for (MemberView node : members()) {
+            if (node.member().state() == MemberState.LEFT) {
+                leftSinceRound.add(node.member().id());
+            }
+        }
+    }
+
     private long revisionOfRollouts() {
         return context.replica().state().namespace(SystemNamespaces.ROLLOUTS).revision();
     }
@@ -107,10 +125,14 @@ public final class RolloutDriver implements Steppable {
         nextRoundNanos = now + ROUND_NANOS;
         Map<PeerId, Member> nodes =
                 members().stream().map(MemberView::member).collect(Collectors.toMap(Member::id, node -> node));
-        List<RolloutRecord> open = Rollouts.open(context.replica().state());
+        State state = context.replica().state();
+        List<RolloutRecord> open = Rollouts.open(state);
         judges.keySet().retainAll(open.stream().map(RolloutRecord::id).toList());
-        open.forEach(rollout -> judges.computeIfAbsent(rollout.id(), id -> new RolloutJudge(rollout))
-                .beginRound(rollout, term, nodes, now));
+        open.forEach(rollout -> judges.computeIfAbsent(
+                        rollout.id(), id -> new RolloutJudge(rollout, RolloutKeys.of(state, rollout)))
+                .beginRound(
+                        rollout, new RolloutJudge.Round(term, state.settings().version(), nodes, leftSinceRound, now)));
+        leftSinceRound.clear();
     }
 
     private void ask(Ledger own, long term) {
@@ -197,7 +219,7 @@ public final class RolloutDriver implements Steppable {
     }
 
     private void logDecision(Command.ControlRollout control) {
-        if (control.action() == RolloutAction.ADVANCE) {
+        if (control.action() == RolloutAction.ADVANCE || control.action() == RolloutAction.RESUME) {
             log.info("[{}] rollout {} goes on: {}", self(), control.id(), control.note());
         } else {
             log.warn(

@@ -4,29 +4,23 @@ import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.rollout.Admission;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.RolloutPhase;
-import java.time.Duration;
-import java.util.BitSet;
-import java.util.Collection;
-import java.util.HashSet;
+import dev.confab.rollout.Step;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Decides from the nodes' reports what becomes of one open rollout. Stepped from outside: {@link #beginRound} before each round of questions,
- * and {@link #decide} after it. Voters that do not lead only begin rounds, so that a new leader knows who was alive with the candidates. Confined
+ * and {@link #decide} after it. Voters that do not lead only begin rounds, so that a new leader knows who had the candidates. Confined
  * to the node loop.
  */
 final class RolloutJudge {
@@ -34,233 +28,218 @@ final class RolloutJudge {
     /** How long it waits for nodes to admit, and for evidence beyond a second observation time, before it pauses. */
     static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** One restart during a step may be a deployment; so many are a crash loop that is too fast for the failure detector. */
-    private static final int RESTARTS_MAX = 2;
+    /** So many restarts without a goodbye during a step are a crash loop that is too fast for the failure detector. */
+    private static final int CRASHES_MAX = 2;
 
-    private final SortedMap<PeerId, Holder> holders = new TreeMap<>();
+    /** How often each place of a step is filled anew. A value that ends processes after their probation must not take one after the other. */
+    private static final int REPLACEMENTS_MAX = 5;
+
+    /** By rules 3 nodes are chosen only for a requested step. So the leader pauses with this note and resumes, which requests it again. */
+    private static final String REPLACING = "the leader replaces holders";
+
+    private final RolloutKeys keys;
+    private final Readers readers;
+    private final Fleet fleet;
     private RolloutRecord rollout;
-    private Map<PeerId, Member> nodes = Map.of();
-    private long term = -1;
+    private Round round = new Round(-1, 0, Map.of(), Set.of(), 0);
+    private boolean lacksHolders;
     private long sinceNanos;
-    private long observedNanos;
-
-    /** A node that was seen alive while the rollout included it. */
-    private static final class Holder {
-        private final Set<Long> starts = new HashSet<>();
-        private final Set<Long> departures = new HashSet<>(); // incarnations: a short run may end before it is asked
-        private boolean hasLeft;
-        private boolean isNewcomer =
-                true; // it came during this observation, so the step waits only until it has applied them
-        private boolean isUnaffected; // the candidates cannot reach its application
-
-        void see(Member node) {
-            hasLeft = node.state() == MemberState.LEFT;
-            if (hasLeft) {
-                departures.add(node.incarnation());
-            }
-        }
-    }
-
-    RolloutJudge(RolloutRecord rollout) {
-        this.rollout = rollout;
-    }
 
     /**
-     * Takes note of who has the candidates. The observation begins again if the record or the term is another.
+     * What a voter knows when a round begins.
      *
      * @param ledTerm 0 if this node does not lead
+     * @param rules the version of the cluster's rules
+     * @param left the nodes that said goodbye since the last round
      */
-    void beginRound(RolloutRecord latest, long ledTerm, Map<PeerId, Member> known, long nowNanos) {
-        boolean beginsAgain = latest.revision() != rollout.revision() || ledTerm != term;
+    record Round(long ledTerm, int rules, Map<PeerId, Member> nodes, Set<PeerId> left, long nowNanos) {}
+
+    RolloutJudge(RolloutRecord rollout, RolloutKeys keys) {
+        this.rollout = rollout;
+        this.keys = keys;
+        this.readers = new Readers(keys);
+        this.fleet = new Fleet(rollout);
+    }
+
+    /** Takes note of who has the candidates. The observation begins again with each step, each term, and after a pause. */
+    void beginRound(RolloutRecord latest, Round next) {
+        boolean isNextStep = latest.progress().step() != rollout.progress().step();
+        boolean beginsAgain = isNextStep
+                || latest.progress().latestStep() != rollout.progress().latestStep()
+                || isRunning(latest) != isRunning(rollout)
+                || next.ledTerm() != round.ledTerm();
         rollout = latest;
-        term = ledTerm;
-        nodes = known;
-        holders.keySet().removeIf(node -> !mayHold(known.get(node)));
-        known.values().stream()
-                .filter(node -> !node.state().isGone() && mayHold(node))
-                .forEach(node -> holders.computeIfAbsent(node.id(), absent -> new Holder()));
-        holders.forEach((node, holder) -> holder.see(Objects.requireNonNull(known.get(node))));
-        if (beginsAgain) {
-            holders.values().removeIf(holder -> holder.hasLeft);
-            sinceNanos = nowNanos;
-            holders.values().forEach(holder -> {
-                holder.isNewcomer = false;
-                holder.starts.clear();
-                holder.departures.clear();
-            });
+        round = next;
+        if (isNextStep) {
+            fleet.departures().onNextStep();
         }
-        observedNanos = nowNanos - sinceNanos;
+        fleet.see(latest, next.nodes(), next.left(), next.nowNanos());
+        if (beginsAgain) {
+            sinceNanos = next.nowNanos();
+            fleet.observeAgain();
+        }
+        lacksHolders = !latest.isForRequests() && (isStepRequested() || isShortOfHolders());
     }
 
-    private boolean mayHold(@Nullable Member node) {
-        return node != null && NodeAudience.includes(rollout, node);
+    private boolean isShortOfHolders() {
+        List<NodeRun> restarting = fleet.restarting();
+        List<NodeRun> places =
+                Stream.concat(fleet.holders().stream(), restarting.stream()).toList();
+        long audience = fleet.living().filter(run -> !run.isUnaffected).count() + restarting.size();
+        return places.size() < step().countOf(audience)
+                || !readers.untriedBy(places.stream().map(run -> run.reads)).isEmpty();
     }
 
-    /** Whether the next round has to ask that node. All are asked only to choose nodes, before a promotion, and if a voter is gone. */
+    /** Whether the next round has to ask that node. All are asked only to choose nodes, at the end of a step, and if a voter is gone. */
     boolean needsReportOf(Member node, VoterRisk voters) {
-        boolean asksAll = isStepRequested()
-                || (isObserved() && isLastStep())
-                || !voters.gone().isEmpty();
-        return holders.containsKey(node.id())
-                ? node.state() != MemberState.LEFT
-                : asksAll && !node.state().isGone();
+        return fleet.includes(node.id()) || (asksAll(voters) && !node.state().isGone());
+    }
+
+    private boolean asksAll(VoterRisk voters) {
+        return lacksHolders || isObserved() || !voters.gone().isEmpty();
     }
 
     Optional<Command> decide(Reports reports, VoterRisk voters) {
-        holders.forEach((node, holder) -> update(node, holder, reports));
-        List<PeerId> affected = holders.entrySet().stream()
-                .filter(entry -> !entry.getValue().isUnaffected && !entry.getValue().hasLeft)
-                .map(Map.Entry::getKey)
-                .toList();
-        Optional<String> fault =
-                fault(reports).or(() -> rollout.isForRequests() ? Optional.empty() : voters.danger(affected, reports));
+        readers.learn(rollout, round.nodes().values(), reports);
+        fleet.hear(reports, readers);
+        Optional<String> fault = fault(reports);
         if (fault.isPresent()) {
             return control(RolloutAction.ABORT, fault.get());
-        } else if (isStepRequested()) {
-            return admit(reports, voters);
-        } else if (affected.isEmpty() && !rollout.isForRequests() && isRunning()) {
-            return pauseAfter(
-                    PATIENCE_NANOS,
-                    "too little evidence: all nodes with the candidates have left; resume it to choose others");
+        } else if (rollout.progress().phase() == RolloutPhase.PAUSED && isRunning(rollout)) {
+            return control(RolloutAction.RESUME, "the leader has replaced holders");
+        } else if (rollout.isForRequests()) {
+            return conclude(reports);
         }
-        return isObserved() ? conclude(reports, affected) : Optional.empty();
-    }
 
-    private void update(PeerId node, Holder holder, Reports reports) {
-        NodeReport report = reports.byNode().get(node);
-        if (report != null) {
-            holder.starts.add(report.start());
-            report.about(rollout.id())
-                    .ifPresent(finding -> holder.isUnaffected =
-                            rollout.isForRequests() && finding.keysRead().isEmpty() && finding.servedStep() == 0);
-        } else if (reports.outdated().contains(node)) {
-            holder.isUnaffected = true;
+        StepPlanner planner = new StepPlanner(rollout, fleet, readers, reports, voters);
+        if (asksAll(voters) && (isStepRequested() || mayReplace())) {
+            planner.fill(step());
         }
+        if (planner.hasChanges() || (isStepRequested() && planner.holders() > 0)) {
+            return admit(planner);
+        } else if (hasOpenSuspects()) {
+            return Optional.empty();
+        }
+        return planner.holders() == 0 || isWornOut() ? pauseWithoutHolders(voters) : conclude(reports);
     }
 
     private Optional<String> fault(Reports reports) {
-        return holders.entrySet().stream()
-                .flatMap(entry -> fault(entry.getKey(), entry.getValue(), reports)
-                        .map(fault -> "node " + entry.getKey() + ": " + fault)
-                        .stream())
-                .findFirst();
+        List<String> left =
+                fleet.countedDepartures().stream().map(run -> run.id().name()).toList();
+        return fleet.holders().stream()
+                .flatMap(run -> fault(run, reports).map(fault -> "node " + run.id() + ": " + fault).stream())
+                .findFirst()
+                .or(() -> left.size() < Departures.COUNTED_MAX
+                        ? Optional.empty()
+                        : Optional.of("nodes left soon after they took the candidates, and none stayed in their place: "
+                                + Wording.list(left)));
     }
 
-    private Optional<String> fault(PeerId node, Holder holder, Reports reports) {
-        Optional<String> reported = reports.finding(node, rollout.id())
+    private Optional<String> fault(NodeRun holder, Reports reports) {
+        Optional<String> reported = reports.finding(holder.id(), rollout.id())
                 .map(NodeReport.Finding::fault)
                 .filter(fault -> !fault.isEmpty());
-        if (reported.isPresent() || holder.isUnaffected) {
+        if (reported.isPresent()) {
             return reported;
-        } else if (Objects.requireNonNull(nodes.get(node)).state() == MemberState.DEAD && !reports.hasAnswered(node)) {
+        } else if (holder.member.state() == MemberState.DEAD && !reports.hasAnswered(holder.id())) {
             return Optional.of(LastRun.DIED.fault());
         }
-        return holder.starts.size() > RESTARTS_MAX || holder.departures.size() >= RESTARTS_MAX
-                ? Optional.of("it restarted " + RESTARTS_MAX + " times during the step")
+        return holder.crashes >= CRASHES_MAX
+                ? Optional.of("it restarted " + CRASHES_MAX + " times during the step without closing its node")
                 : Optional.empty();
     }
 
-    private Optional<Command> admit(Reports reports, VoterRisk voters) {
-        Admission admission = StepPlanner.admission(rollout, nodes.values(), reports, voters);
-        return admission.nodes() > 0
-                ? Optional.of(new Command.AdmitNodes(rollout.id(), rollout.revision(), admission))
-                : pauseAfter(PATIENCE_NANOS, whyNobody());
+    private boolean mayReplace() {
+        return (hasReplacingRules() || isRunning(rollout))
+                && !isWornOut()
+                && !fleet.departures().areUnexplained();
     }
 
-    private String whyNobody() {
+    private boolean isWornOut() {
+        return fleet.departures().earlyLeaves()
+                > REPLACEMENTS_MAX * Math.max(1, rollout.progress().admission().nodes());
+    }
+
+    private boolean hasOpenSuspects() {
+        return fleet.departures().suspects().size() > fleet.countedDepartures().size();
+    }
+
+    private Optional<Command> admit(StepPlanner planner) {
+        Admission admission = planner.admission(step());
+        boolean mayAdmit = isStepRequested() || hasReplacingRules();
+        if (mayAdmit && StepPlanner.isStorable(admission)) {
+            return Optional.of(new Command.AdmitNodes(rollout.id(), rollout.revision(), admission));
+        } else if (!mayAdmit && isRunning(rollout)) {
+            return control(RolloutAction.PAUSE, REPLACING);
+        }
+        return planner.hasWithdrawals()
+                ? control(RolloutAction.ABORT, "a voter is gone, and the quorum depends on a node with the candidates")
+                : pauseAfter(0, StepPlanner.TOO_MANY_NAMES);
+    }
+
+    private Optional<Command> pauseWithoutHolders(VoterRisk voters) {
         Audience audience = rollout.plan().audience();
-        return nodes.values().stream().anyMatch(node -> !node.state().isGone() && NodeAudience.matches(audience, node))
-                ? "none of the " + audience + " can take it: the leader and a majority of the voters never do"
-                : "there are no " + audience;
+        if (isWornOut()) {
+            return pauseAfter(
+                    0,
+                    "too little evidence: " + Wording.nodes(fleet.departures().earlyLeaves())
+                            + " with the candidates left before the observation time was over");
+        } else if (!voters.gone().isEmpty()) {
+            return pauseAfter(evidenceNanosMax(), "none of the " + audience + " can take it while a voter is gone");
+        }
+        return pauseAfter(
+                PATIENCE_NANOS,
+                fleet.living().findAny().isPresent()
+                        ? "none of the " + audience + " can take it: the leader and a majority of the voters never do"
+                        : "there are no " + audience);
     }
 
-    private Optional<Command> conclude(Reports reports, List<PeerId> affected) {
-        Duration observation = rollout.plan().observation();
-        List<PeerId> well = affected.stream()
-                .filter(node -> says(reports, node, finding -> finding.wellNanos() >= observation.toNanos()))
-                .toList();
-        Optional<String> gap =
-                awaitedNode(reports, affected, Set.copyOf(well)).or(() -> missingEvidence(reports, well));
+    private Optional<Command> conclude(Reports reports) {
+        if (!isObserved()) {
+            return Optional.empty();
+        }
+        StepEvidence evidence = new StepEvidence(rollout, fleet, readers, reports);
+        Optional<String> gap = evidence.gap(keys, sinceNanos);
         return gap.isPresent()
-                ? pauseAfter(2 * observation.toNanos() + PATIENCE_NANOS, "too little evidence: " + gap.get())
-                : control(
-                        RolloutAction.ADVANCE,
-                        Wording.nodes(well.size()) + " stayed well for " + Wording.duration(observation) + " at step "
-                                + rollout.progress().step());
+                ? pauseAfter(evidenceNanosMax(), "too little evidence: " + gap.get())
+                : control(RolloutAction.ADVANCE, evidence.note(keys));
     }
 
-    /** The first node that the step still waits for. */
-    private Optional<String> awaitedNode(Reports reports, List<PeerId> affected, Set<PeerId> well) {
-        for (PeerId node : affected) {
-            if (!reports.hasAnswered(node)) {
-                return Optional.of("node " + node + " does not answer");
-            } else if (!well.contains(node)
-                    && !(Objects.requireNonNull(holders.get(node)).isNewcomer
-                            && says(reports, node, finding -> finding.wellNanos() >= 0))) {
-                return Optional.of(
-                        "node " + node + " has not applied the candidates for long enough; a listener may be blocked");
-            }
-        }
-        return Optional.empty();
+    private long evidenceNanosMax() {
+        return 2 * rollout.plan().observation().toNanos() + PATIENCE_NANOS;
     }
 
-    /** Why the nodes that stayed well prove nothing. */
-    private Optional<String> missingEvidence(Reports reports, List<PeerId> well) {
-        if (rollout.isForRequests()) {
-            return anySays(
-                            reports,
-                            well,
-                            finding ->
-                                    finding.servedStep() == rollout.progress().step())
-                    ? Optional.empty()
-                    : Optional.of("no request has read a candidate early enough in this step");
-        }
-        int admitted = rollout.progress().admission().nodes();
-        if (2 * well.size() <= admitted) {
-            return Optional.of(well.size() + " of " + Wording.nodes(admitted) + " stayed, the others have left");
-        }
-        return isLastStep()
-                        && !keysRead(reports, well)
-                                .equals(keysRead(reports, reports.byNode().keySet()))
-                ? Optional.of("only nodes without the candidates have settings or listeners on one of their keys")
-                : Optional.empty();
-    }
-
-    private BitSet keysRead(Reports reports, Collection<PeerId> some) {
-        BitSet keys = new BitSet();
-        some.forEach(node -> reports.finding(node, rollout.id()).ifPresent(finding -> keys.or(finding.keysRead())));
-        return keys;
-    }
-
-    private boolean anySays(Reports reports, Collection<PeerId> some, Predicate<NodeReport.Finding> test) {
-        return some.stream().anyMatch(node -> says(reports, node, test));
-    }
-
-    private boolean says(Reports reports, PeerId node, Predicate<NodeReport.Finding> test) {
-        return reports.finding(node, rollout.id()).filter(test).isPresent();
-    }
-
+    /** The time begins again when the holders change: a deployment can take longer than any step. */
     private Optional<Command> pauseAfter(long nanos, String why) {
-        return observedNanos < nanos ? Optional.empty() : control(RolloutAction.PAUSE, why);
+        return fleet.unchangedNanos() >= nanos && (isRunning(rollout) || isStepRequested())
+                ? control(RolloutAction.PAUSE, why)
+                : Optional.empty();
     }
 
     private Optional<Command> control(RolloutAction action, String note) {
         return Optional.of(new Command.ControlRollout(rollout.id(), action, rollout.revision(), note));
     }
 
+    /** The step at which it is, or is about to be; the first if it was paused before that. */
+    private Step step() {
+        return rollout.plan().step(Math.max(1, rollout.progress().latestStep()));
+    }
+
     private boolean isStepRequested() {
         return rollout.progress().requestedStep() > 0;
     }
 
-    private boolean isRunning() {
-        return rollout.progress().phase() == RolloutPhase.RUNNING;
+    private boolean hasReplacingRules() {
+        return round.rules() >= Rules.REPLACING_HOLDERS && rollout.progress().step() > 0;
+    }
+
+    private static boolean isRunning(RolloutRecord rollout) {
+        return rollout.progress().phase() == RolloutPhase.RUNNING
+                || rollout.progress().note().equals(REPLACING);
     }
 
     private boolean isObserved() {
-        return isRunning() && observedNanos >= rollout.plan().observation().toNanos();
-    }
-
-    private boolean isLastStep() {
-        return rollout.progress().step() == rollout.plan().steps().size();
+        return isRunning(rollout)
+                && round.nowNanos() - sinceNanos >= rollout.plan().observation().toNanos();
     }
 }

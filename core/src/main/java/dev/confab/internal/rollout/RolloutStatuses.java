@@ -4,18 +4,14 @@ import dev.confab.history.Comparison;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.replica.Replica;
-import dev.confab.internal.state.Command;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.RolloutCommands;
-import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.rollout.RolloutException;
 import dev.confab.rollout.RolloutStatus;
-import dev.confab.rollout.Step;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -127,30 +123,5 @@ public final class RolloutStatuses {
                         ? "this node gives it to the requests of the step"
                         : "this node has it: the step includes it")
                 + (trial.fault().isEmpty() ? "" : "; but " + trial.fault());
-    }
-
-    /** What that plan would mean for the nodes that are there now, a line each. */
-    public List<String> describe(Command.StartRollout start) {
-        RolloutPlan plan = start.plan();
-        long nodes = gossip.applications().stream()
-                .filter(node -> NodeAudience.matches(plan.audience(), node.member()))
-                .count();
-        boolean isForRequests = plan.audience().isForRequests();
-        if (!isForRequests && nodes == 0) {
-            return List.of("there are no " + plan.audience() + " now, so it would pause");
-        }
-        List<String> lines = new ArrayList<>();
-        lines.add("to " + plan.audience()
-                + (isForRequests
-                        ? ""
-                        : ": " + nodes + " now; the leader and a majority of the voters wait for the promotion"));
-        String until =
-                start.isPaused() ? "until it is advanced" : "observed for " + Wording.duration(plan.observation());
-        for (Step step : plan.steps()) {
-            String size = isForRequests ? step + " of them" : "up to " + Wording.nodes(step.countOf(nodes));
-            lines.add("step " + lines.size() + ": " + size + ", " + until);
-        }
-        lines.add("then it is promoted for everybody");
-        return lines;
     }
 }

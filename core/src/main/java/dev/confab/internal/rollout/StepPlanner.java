@@ -1,79 +1,179 @@
 package dev.confab.internal.rollout;
 
 import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.state.rollout.Admission;
 import dev.confab.internal.state.rollout.AudienceHash;
 import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.state.rollout.RolloutText;
 import dev.confab.rollout.Step;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Chooses the nodes of a step: those that have the candidates already, then followers by their position, then voters. Pure. */
+/**
+ * Chooses the holders of a step, from one round of reports. Readers that have the candidates keep them. Then come a reader of each key,
+ * even if the step is full; a reader of each application; and other nodes, voters last. Not thread-safe.
+ */
 final class StepPlanner {
 
-    private StepPlanner() {}
+    /** Why an admission that is not {@linkplain #isStorable storable} is not taken. */
+    static final String TOO_MANY_NAMES = "the step would have to name too many nodes (" + RolloutText.BYTES_MAX / 1024
+            + " KiB of names at most); use steps in percent, and an audience of one application";
 
-    /** The admission for the requested step. Only nodes that answered count. */
-    static Admission admission(RolloutRecord rollout, Collection<Member> nodes, Reports reports, VoterRisk voters) {
-        List<Member> audience = nodes.stream()
-                .filter(node -> NodeAudience.matches(rollout.plan().audience(), node) && reports.hasAnswered(node.id()))
-                .toList();
-        Step step = rollout.plan().step(rollout.progress().requestedStep());
-        Admission before = rollout.progress().admission();
-        Set<PeerId> included = nodes.stream()
-                .filter(node -> NodeAudience.includes(rollout, node))
-                .map(Member::id)
-                .collect(Collectors.toSet());
-        List<PeerId> others = audience.stream()
-                .map(Member::id)
-                .filter(node -> !included.contains(node))
-                .sorted(Comparator.comparingLong(node -> rollout.position(node.name())))
-                .toList();
-        int have = audience.size() - others.size();
-        long missing = Math.max(0, step.countOf(audience.size()) - have);
+    private final RolloutRecord rollout;
+    private final Fleet fleet;
+    private final Reports reports;
+    private final VoterRisk voters;
+    private final List<NodeRun> chosen = new ArrayList<>();
+    private final List<NodeRun> others = new ArrayList<>();
+    private final Set<PeerId> added = new HashSet<>();
+    private final Set<PeerId> withdrawn;
+    private final BitSet untried;
+    private final boolean areReadsKnown; // a holder that is away or starting may read more than it seems to
+    private final boolean isAnyFollowerSilent;
 
-        List<PeerId> followers = others.stream()
-                .filter(node -> !voters.members().contains(node))
-                .limit(missing)
-                .toList();
-        long threshold = step.equals(Step.percent(100))
-                ? AudienceHash.POSITIONS // nodes that join later too
-                : followers.stream()
-                        .mapToLong(node -> rollout.position(node.name()) + 1)
-                        .reduce(before.threshold(), Math::max);
+    StepPlanner(RolloutRecord rollout, Fleet fleet, Readers readers, Reports reports, VoterRisk voters) {
+        this.rollout = rollout;
+        this.fleet = fleet;
+        this.reports = reports;
+        this.voters = voters;
+        this.withdrawn =
+                voters.endangered(fleet.holders().stream().map(NodeRun::id).toList(), reports);
 
-        List<PeerId> newVoters = voters.admissible(others, reports).stream()
-                .limit(Math.max(0, missing - followers.size() - silentFollowers(rollout, nodes, reports, voters)))
-                .toList();
-        List<String> admitted = new ArrayList<>(before.admittedVoters());
-        List<String> excluded = new ArrayList<>();
-        voters.members()
-                .forEach(member -> (included.contains(member) || newVoters.contains(member) ? admitted : excluded)
-                        .add(member.name()));
-        // A former voter may be below the threshold, and waits for its turn all the same.
-        others.stream()
-                .filter(node -> !followers.contains(node) && !newVoters.contains(node))
-                .map(PeerId::name)
-                .filter(before.excludedVoters()::contains)
-                .forEach(excluded::add);
-        return new Admission(threshold, admitted, excluded, have + followers.size() + newVoters.size());
+        fleet.holders().forEach(run -> (withdrawn.contains(run.id()) ? others : chosen).add(run));
+        chosen.addAll(fleet.restarting());
+        fleet.living().filter(run -> !run.isIncluded && !run.isUnaffected).forEach(others::add);
+        others.sort(preference());
+        this.untried = readers.untriedBy(chosen.stream().map(run -> run.reads));
+        this.areReadsKnown = chosen.stream()
+                .allMatch(run -> reports.finding(run.id(), rollout.id())
+                        .filter(finding -> finding.wellNanos() >= 0)
+                        .isPresent());
+        this.isAnyFollowerSilent = others.stream().anyMatch(run -> !isVoter(run) && !reports.hasAnswered(run.id()));
     }
 
-    /** No voter takes the place of one of these: it may only be slow. */
-    private static long silentFollowers(
-            RolloutRecord rollout, Collection<Member> nodes, Reports reports, VoterRisk voters) {
-        return nodes.stream()
-                .filter(node -> !node.state().isGone()
-                        && NodeAudience.matches(rollout.plan().audience(), node))
-                .map(Member::id)
-                .filter(node -> !voters.members().contains(node)
-                        && !reports.hasAnswered(node)
-                        && !reports.outdated().contains(node))
-                .count();
+    /** Newcomers come before older nodes, which a running deployment is about to stop. */
+    private Comparator<NodeRun> preference() {
+        return Comparator.comparing(this::isVoter)
+                .thenComparing(run -> -run.reads.cardinality())
+                .thenComparing(
+                        run -> reports.keyUse(run.id(), rollout.id()).reached().isEmpty())
+                .thenComparing(run -> !run.isNewcomer)
+                .thenComparing(this::position);
+    }
+
+    /** Adds holders until there are enough for that step. Only nodes that answered count. */
+    void fill(Step step) {
+        long wanted = step.countOf(chosen.size()
+                + others.stream().filter(run -> reports.hasAnswered(run.id())).count());
+        for (NodeRun suspect : fleet.departures().suspects()) {
+            if (!suspect.hasStartedWithCandidates && chosen.stream().noneMatch(suspect::isOfSameApplicationAs)) {
+                add(suspect::isOfSameApplicationAs, chosen.size() + 1L);
+            }
+        }
+        add(run -> run.reads.intersects(untried), areReadsKnown ? Long.MAX_VALUE : wanted);
+        if (!added.isEmpty()) {
+            makeRoom(wanted);
+        }
+        Set<String> applications = chosen.stream()
+                .filter(run -> !run.reads.isEmpty())
+                .map(NodeRun::application)
+                .collect(Collectors.toCollection(HashSet::new));
+        add(run -> !run.reads.isEmpty() && applications.add(run.application()), wanted);
+        add(run -> true, wanted);
+    }
+
+    /** Holders that do not read the keys give way to those that were added to a full step. */
+    private void makeRoom(long wanted) {
+        List<NodeRun> suspects = fleet.departures().suspects();
+        List<NodeRun> idle = fleet.holders().stream()
+                .filter(run -> chosen.contains(run) && run.reads.isEmpty())
+                .filter(run -> suspects.stream().noneMatch(run::isOfSameApplicationAs))
+                .limit(Math.max(0, Math.min(added.size(), chosen.size() - wanted)))
+                .toList();
+        chosen.removeAll(idle);
+        others.addAll(idle);
+    }
+
+    private void add(Predicate<NodeRun> isNeeded, long upTo) {
+        for (NodeRun run : others) {
+            if (chosen.size() < upTo && isAvailable(run) && isNeeded.test(run)) {
+                chosen.add(run);
+                added.add(run.id());
+                untried.andNot(run.reads);
+            }
+        }
+        others.removeIf(run -> added.contains(run.id()));
+    }
+
+    /** No voter takes the place of a silent follower, which may only be slow. */
+    private boolean isAvailable(NodeRun run) {
+        return reports.hasAnswered(run.id())
+                && !withdrawn.contains(run.id())
+                && !(isVoter(run) && isAnyFollowerSilent)
+                && voters.allows(run.id(), added, reports);
+    }
+
+    /** Whether a node gets the candidates, or gives them up. */
+    boolean hasChanges() {
+        return !added.isEmpty() || hasWithdrawals();
+    }
+
+    /** Whether a holder gives the candidates up, because a voter is gone. */
+    boolean hasWithdrawals() {
+        return !withdrawn.isEmpty();
+    }
+
+    int holders() {
+        return chosen.size();
+    }
+
+    /** How many of the holders count as readers. */
+    long readers() {
+        return chosen.stream().filter(run -> !run.reads.isEmpty()).count();
+    }
+
+    /** The keys that have readers, none of which could be chosen. */
+    BitSet untried() {
+        return untried;
+    }
+
+    /**
+     * The threshold of a step in percent is that share, so nodes that start later get the candidates as often as the step says. That of a
+     * step that counts nodes is 0. Nodes on the wrong side of it are named, and so are all voters: they never get candidates by chance.
+     */
+    Admission admission(Step step) {
+        long threshold = step.isPercent() ? step.countOf(AudienceHash.POSITIONS) : 0;
+        Set<PeerId> holders = chosen.stream().map(NodeRun::id).collect(Collectors.toSet());
+        Stream<PeerId> admitted =
+                chosen.stream().filter(run -> position(run) >= threshold).map(NodeRun::id);
+        Stream<PeerId> excluded = Stream.concat(
+                        others.stream().filter(run -> position(run) < threshold).map(NodeRun::id),
+                        voters.members().stream())
+                .filter(node -> !holders.contains(node));
+        return new Admission(
+                threshold,
+                admitted.map(PeerId::name).toList(),
+                excluded.map(PeerId::name).toList(),
+                chosen.size());
+    }
+
+    static boolean isStorable(Admission admission) {
+        return RolloutText.of(admission).getBytes(StandardCharsets.UTF_8).length <= RolloutText.BYTES_MAX;
+    }
+
+    private boolean isVoter(NodeRun run) {
+        return voters.members().contains(run.id());
+    }
+
+    private long position(NodeRun run) {
+        return rollout.position(run.id().name());
     }
 }

@@ -1,26 +1,29 @@
 package dev.confab.internal.rollout;
 
+import dev.confab.internal.state.NameRules;
+import dev.confab.internal.state.rollout.RolloutPlan;
 import java.time.Duration;
-import java.util.BitSet;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** This node's experience with the candidates of one rollout. Changed on the node loop, but for {@link #fail}; read on any thread. */
+/** This node's experience with the candidates of one rollout. Changed on the node loop, but for {@link #fail} and {@link #finding}; read on any thread. */
 final class Trial {
 
     static final int FAULT_CHARS_MAX = 500;
 
-    /** An end within this time after taking the candidates is blamed on them. */
-    static final long PROBATION_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** A death within this time after taking the candidates is blamed on them. */
+    static final long PROBATION_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+
+    private static final long PROBATION_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
 
     /** How long a node that is unwell waits for the abort before it returns to the stable values by itself. */
     static final long ABORT_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     enum Phase {
-        /** Not shown until the trials file is written. */
+        /** Not shown until the trials file is written and the checks have run. */
         WAITING,
         /** They are shown; settings and listeners may still be processing them. */
         TAKEN,
@@ -30,21 +33,38 @@ final class Trial {
     }
 
     private final LastRun lastRun;
-    private final long observationNanos;
+    private final Duration observation;
+    private final boolean isForRequests;
+    private final HealthChecks.Baseline baseline;
     private final AtomicReference<@Nullable String> fault = new AtomicReference<>();
     private volatile Phase phase;
     private volatile long wellNanos = NodeReport.Finding.NOT_APPLIED;
     private volatile int servedStep;
+    private volatile String delay = "";
+    private volatile boolean isRead;
     private int servingStep;
     private long servingNanos;
     private long phaseNanos;
     private long takenNanos;
+    private long checkedSinceNanos;
     private long takenRevision;
 
-    Trial(LastRun lastRun, Duration observation) {
+    Trial(LastRun lastRun, RolloutPlan plan, HealthChecks.Baseline baseline) {
         this.lastRun = lastRun;
-        this.observationNanos = observation.toNanos();
+        this.observation = plan.observation();
+        this.isForRequests = plan.audience().isForRequests();
+        this.baseline = baseline;
         this.phase = lastRun.allowsAnotherTry() ? Phase.WAITING : Phase.GIVEN_UP;
+    }
+
+    /** For how long a node must have been well with candidates until an orderly end is not suspect any more. */
+    static long probationNanos(Duration observation) {
+        return Math.max(PROBATION_NANOS_MIN, Math.min(observation.toNanos(), PROBATION_NANOS_MAX));
+    }
+
+    /** Whether the checks have run without the candidates. */
+    boolean hasBaseline() {
+        return baseline.isComplete();
     }
 
     Phase phase() {
@@ -58,6 +78,7 @@ final class Trial {
     void take(long revision, long nowNanos) {
         takenRevision = revision;
         takenNanos = nowNanos;
+        checkedSinceNanos = nowNanos;
         enter(Phase.TAKEN, nowNanos);
     }
 
@@ -68,17 +89,34 @@ final class Trial {
     }
 
     /** Goes on to the next phase if that is due. The predicate says whether settings and listeners have all up to a revision. */
-    void step(LongPredicate hasTold, HealthChecks checks, long nowNanos) {
-        checks.faultSince(takenNanos, nowNanos).ifPresent(this::fail);
+    void step(LongPredicate hasTold, boolean isStarted, HealthChecks checks, long nowNanos) {
+        if (isStarted && (isRead || !isForRequests)) {
+            baseline.faultSince(checkedSinceNanos, nowNanos).ifPresent(this::fail);
+        } else {
+            checkedSinceNanos = nowNanos; // what its checks say now is not about the candidates
+        }
         if (phase == Phase.UNWELL) {
             if (nowNanos - phaseNanos >= ABORT_WAIT_NANOS) {
                 enter(Phase.GIVEN_UP, nowNanos);
             }
         } else if (fault.get() != null) {
             enter(Phase.UNWELL, nowNanos);
-        } else if (hasTold.test(takenRevision)) { // each time: a listener that is added later may block
-            stayWell(checks, nowNanos);
+        } else {
+            delay = isStarted ? delay(hasTold) : "its application is still starting";
+            if (delay.isEmpty()) {
+                stayWell(checks, nowNanos);
+            }
         }
+    }
+
+    /** Asked each time: a listener that is added later may block. */
+    private String delay(LongPredicate hasTold) {
+        return hasTold.test(takenRevision)
+                ? baseline.stillFailing()
+                        .map(name ->
+                                "check " + NameRules.abbreviated(name) + " failed before the rollout, and still does")
+                        .orElse("")
+                : "a listener or bean has not returned";
     }
 
     private void stayWell(HealthChecks checks, long nowNanos) {
@@ -86,7 +124,7 @@ final class Trial {
             enter(Phase.APPLIED, nowNanos);
         }
         wellNanos = checks.coveredNanos(phaseNanos, nowNanos);
-        if (checks.coveredNanos(servingNanos, nowNanos) >= observationNanos) {
+        if (checks.coveredNanos(servingNanos, nowNanos) >= observation.toNanos()) {
             servedStep = servingStep;
         }
     }
@@ -94,6 +132,7 @@ final class Trial {
     /** A request has read a candidate during that step. Its observation begins with the first. */
     void onServed(int step, long nowNanos) {
         if (step > servingStep) {
+            isRead = true;
             servingStep = step;
             servingNanos = nowNanos;
         }
@@ -104,8 +143,12 @@ final class Trial {
         phaseNanos = nowNanos;
     }
 
-    NodeReport.Finding finding(BitSet keysRead) {
-        return new NodeReport.Finding(keysRead, wellNanos, servedStep, fault());
+    /** Also takes note of whether this node reads the keys. If not, its checks say nothing about a rollout for requests. */
+    NodeReport.Finding finding(KeyUse keys) {
+        if (!keys.read().isEmpty()) {
+            isRead = true;
+        }
+        return new NodeReport.Finding(keys, wellNanos, servedStep, fault(), delay);
     }
 
     /** What went wrong, in this run of the node or the last; empty if nothing did. */
@@ -119,9 +162,17 @@ final class Trial {
             return LastRun.UNWELL;
         } else if (!lastRun.allowsAnotherTry()) {
             return lastRun;
-        } else if (phase != Phase.WAITING && nowNanos - takenNanos >= PROBATION_NANOS) {
+        } else if (isProbationOver(how, nowNanos)) {
             return LastRun.WELL;
+        } else if (how == LastRun.CLOSED && isForRequests) {
+            return lastRun;
         }
         return lastRun == LastRun.WELL ? how : LastRun.ENDED_TWICE;
+    }
+
+    private boolean isProbationOver(LastRun how, long nowNanos) {
+        return how == LastRun.CLOSED
+                ? wellNanos >= probationNanos(observation)
+                : phase != Phase.WAITING && nowNanos - takenNanos >= PROBATION_NANOS_MAX;
     }
 }

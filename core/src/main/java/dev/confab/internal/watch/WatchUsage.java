@@ -44,9 +44,23 @@ public final class WatchUsage {
 
     /** Those of the keys whose change reaches a listener. */
     public Set<String> reached(Collection<String> keys) {
+        return reached(keys, subscriptions);
+    }
+
+    /** Those of the keys whose change reaches a listener on that key or on a prefix of it. */
+    public Set<String> named(Collection<String> keys) {
+        Selection all = new Selection.Prefix("");
+        return reached(
+                keys,
+                subscriptions.stream()
+                        .filter(each -> !each.selection().equals(all))
+                        .toList());
+    }
+
+    private Set<String> reached(Collection<String> keys, List<WatchSubscription> listeners) {
         NavigableMap<String, String> unreached = new TreeMap<>();
         keys.forEach(key -> unreached.put(key, key));
-        for (WatchSubscription each : subscriptions) {
+        for (WatchSubscription each : listeners) {
             each.selection().of(unreached).stream()
                     .filter(key -> !(each.subject() instanceof LayeredView view
                             && view.present().isHidden(namespace, key)))

@@ -7,7 +7,9 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.replica.Layers;
+import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.rollout.Admission;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.watch.ManualExecutor;
 import dev.confab.replica.BoundExceededException;
@@ -17,7 +19,6 @@ import dev.confab.settings.ValueType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -39,6 +40,9 @@ final class CandidateTrialsTest {
     private CandidateTrials trials;
     private long now;
     private boolean hasTold = true;
+    private boolean isStarted = true;
+    private boolean isHealthy;
+    private Audience audience = Audience.nodes();
 
     @Test
     void shouldShowCandidatesOnlyOnceTheDiskKnowsOfThem() {
@@ -164,6 +168,7 @@ final class CandidateTrialsTest {
 
     @Test
     void shouldObserveRequestsFromTheFirstOn() {
+        audience = Audience.requests();
         start();
         run(100);
 
@@ -188,14 +193,108 @@ final class CandidateTrialsTest {
         assertThat(finding().wellNanos()).isEqualTo(2 * SECOND);
     }
 
+    @Test
+    void shouldNotBlameClosesOnARolloutForRequests() {
+        audience = Audience.requests();
+
+        restartThreeTimes(1);
+
+        assertThat(hasCandidate()).isTrue();
+        assertThat(trial().fault()).isEmpty();
+    }
+
+    @Test
+    void shouldCountTheProbationOfACloseFromTheEndOfTheStart() {
+        isStarted = false;
+
+        restartThreeTimes(100);
+
+        assertThat(trial().fault()).isEqualTo(LastRun.ENDED_TWICE.fault());
+    }
+
+    @Test
+    void shouldNeitherBlameNorPassWhileTheApplicationStarts() {
+        isStarted = false;
+        start();
+        checks.add("db", () -> isHealthy);
+        run(5);
+        assertThat(finding().wellNanos()).isNegative();
+        assertThat(finding().delay()).contains("still starting");
+
+        isHealthy = true;
+        run(1);
+        isStarted = true;
+        run(5);
+
+        assertThat(finding().fault()).isEmpty();
+        assertThat(finding().wellNanos()).isPositive();
+    }
+
+    @Test
+    void shouldWaitForACheckThatFailedBeforeAndBlameItOnceItHasPassed() {
+        create();
+        checks.add("errors", () -> isHealthy);
+        run(20);
+        assertThat(hasCandidate()).isTrue();
+        assertThat(finding().fault()).isEmpty();
+        assertThat(finding().wellNanos()).isNegative();
+        assertThat(finding().delay()).isEqualTo("check errors failed before the rollout, and still does");
+
+        isHealthy = true;
+        run(3);
+        assertThat(finding().wellNanos()).isPositive();
+
+        isHealthy = false;
+        run(2);
+        assertThat(finding().fault()).isEqualTo("check errors failed");
+    }
+
+    @Test
+    void shouldRunTheChecksBeforeItTakesTheCandidates() {
+        create();
+        checks.add("errors", () -> !hasCandidate());
+        trials.onTick(now);
+        disk.runAll();
+        trials.onTick(now);
+
+        run(3);
+
+        assertThat(finding().fault()).isEqualTo("check errors failed");
+    }
+
+    @Test
+    void shouldCountChecksForRequestsOnlyIfThisNodeReadsTheKeys() {
+        audience = Audience.requests();
+        start();
+        checks.add("errors", () -> false);
+        run(5);
+        assertThat(finding().fault()).isEmpty();
+
+        trial().finding(SimulatedRollout.READS_BOTH);
+        run(2);
+
+        assertThat(finding().fault()).isEqualTo("check errors failed");
+    }
+
+    private void restartThreeTimes(int runSeconds) {
+        for (int i = 0; i < 3; i++) {
+            start();
+            run(runSeconds);
+            trials.close(now);
+            disk.runAll();
+        }
+        start();
+    }
+
     /** A new process on the same directory, with an open rollout. */
     private void create() {
         node = new SteppedNode();
-        node.send(SteppedNode.start(Audience.requests(), List.of(new Operation.Put("app", "a", "1"))));
+        node.send(SteppedNode.start(audience, List.of(new Operation.Put("app", "a", "1"))));
+        node.send(new Command.AdmitNodes("r2", 2, new Admission(0, List.of(SteppedNode.NAME.name()), List.of(), 1)));
         checks = new HealthChecks(checkThreads);
         trials = new CandidateTrials(
                 new Member(SteppedNode.NAME, new Address("n", 1), 1),
-                new CandidateTrials.Host(node.overlay, revision -> hasTold, disk),
+                new CandidateTrials.Host(node.overlay, revision -> hasTold, () -> isStarted, disk),
                 new TrialsFile(directory),
                 checks);
     }
@@ -214,7 +313,7 @@ final class CandidateTrialsTest {
     }
 
     private NodeReport.Finding finding() {
-        return trial().finding(new BitSet());
+        return trial().finding(KeyUse.NONE);
     }
 
     private Trial trial() {

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.state.rollout.RolloutAction;
+import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,20 +70,20 @@ final class RolloutJudgeTest {
         fleet.run(600);
         assertThat(fleet.summary()).startsWith("paused, step 1");
 
-        fleet.findings = (node, well) -> new NodeReport.Finding(well.keysRead(), 0, 0, "check db failed");
+        fleet.findings = (node, well) -> new NodeReport.Finding(well.keys(), 0, 0, "check db failed", "");
         fleet.run(1);
 
         assertThat(fleet.summary()).startsWith("aborted").endsWith("check db failed");
     }
 
     @Test
-    void shouldAbortAtTheSecondRestart() {
+    void shouldAbortAtTheSecondRestartWithoutAGoodbye() {
         PeerId canary = canary();
 
-        fleet.starts.put(canary, 1L);
+        fleet.starts.put(canary, 2L);
         fleet.run(1);
         assertThat(fleet.summary()).startsWith("running");
-        fleet.starts.put(canary, 2L);
+        fleet.starts.put(canary, 3L);
         fleet.run(1);
         assertThat(fleet.summary()).startsWith("aborted").contains("restarted");
     }
@@ -99,34 +100,11 @@ final class RolloutJudgeTest {
 
     @Test
     void shouldPauseIfTheCandidatesAreNotApplied() {
-        fleet.findings = (node, well) -> NodeReport.Finding.without(well.keysRead());
+        fleet.findings = (node, well) -> NodeReport.Finding.without(well.keys());
 
         fleet.run(600);
 
         assertThat(fleet.summary()).startsWith("paused, step 1").contains("has not applied");
-    }
-
-    @Test
-    void shouldReplaceANodeThatLeftOnlyWhenItIsResumed() {
-        fleet.stop(canary(), MemberState.LEFT);
-        fleet.run(31);
-        assertThat(fleet.summary()).startsWith("paused, step 1").contains("have left");
-        assertThat(fleet.holders()).hasSize(1);
-
-        fleet.control(RolloutAction.RESUME);
-        fleet.run(200);
-
-        assertThat(fleet.summary()).startsWith("promoted");
-    }
-
-    @Test
-    void shouldNotPromoteWhatNoReaderHasTried() {
-        fleet.findings = (node, well) -> new NodeReport.Finding(
-                fleet.voters.contains(node) ? well.keysRead() : well.keysRead().get(0, 1), well.wellNanos(), 0, "");
-
-        fleet.run(600);
-
-        assertThat(fleet.summary()).startsWith("paused, step 3").contains("only nodes without the candidates");
     }
 
     @Test
@@ -140,71 +118,13 @@ final class RolloutJudgeTest {
     }
 
     @Test
-    void shouldAbortIfARecoveryMadeACanaryTheOnlyVoter() {
-        PeerId canary = canary();
-
-        fleet.voters.clear();
-        fleet.voters.add(canary);
-        fleet.run(1);
-
-        assertThat(fleet.summary()).startsWith("aborted").contains("quorum depends");
-    }
-
-    @Test
     void shouldNeedARequestAtEachStep() {
         fleet = new SimulatedRollout(3, 0, Audience.requests(), Step.percent(1), Step.percent(50));
-        fleet.findings = (node, well) -> new NodeReport.Finding(well.keysRead(), well.wellNanos(), 1, "");
+        fleet.findings = (node, well) -> new NodeReport.Finding(well.keys(), well.wellNanos(), 1, "", "");
 
         fleet.run(600);
 
         assertThat(fleet.summary()).startsWith("paused, step 2").contains("no request");
-    }
-
-    @Test
-    void shouldAbortIfTheQuorumComesToDependOnAVoterWithCandidates() {
-        fleet = new SimulatedRollout(3, 0, Audience.nodes(), Step.nodes(1));
-        PeerId canary = canary();
-
-        fleet.stop(fleet.voters.get(canary.equals(fleet.voters.get(0)) ? 2 : 0), MemberState.LEFT);
-        fleet.run(1);
-
-        assertThat(fleet.summary()).startsWith("aborted").contains("quorum depends");
-    }
-
-    @Test
-    void shouldAbortIfOnlyNodesWithCandidatesCouldReplaceAVoter() {
-        fleet.withDisk.addAll(fleet.nodes.keySet());
-        PeerId canary = canary();
-        fleet.stop(fleet.voters.get(0), MemberState.LEFT);
-        fleet.run(1);
-        assertThat(fleet.summary()).startsWith("running");
-
-        fleet.withDisk.retainAll(Set.of(canary));
-        fleet.run(1);
-
-        assertThat(fleet.summary()).startsWith("aborted").contains("could replace it");
-    }
-
-    @Test
-    void shouldAbortIfANodeLeavesAgainAndAgain() {
-        PeerId canary = canary();
-        fleet.stop(canary, MemberState.LEFT);
-        fleet.run(1);
-
-        fleet.nodes.put(canary, new Member(canary, fleet.nodes.get(canary).address(), 2).as(MemberState.LEFT));
-        fleet.run(1);
-
-        assertThat(fleet.summary()).startsWith("aborted").contains("restarted");
-    }
-
-    @Test
-    void shouldPauseIfHalfOfTheNodesHaveLeft() {
-        fleet = new SimulatedRollout(3, 5, Audience.nodes(), Step.nodes(2));
-
-        fleet.stop(canary(), MemberState.LEFT);
-        fleet.run(600);
-
-        assertThat(fleet.summary()).startsWith("paused").contains("1 of 2 nodes stayed");
     }
 
     @Test
@@ -217,6 +137,69 @@ final class RolloutJudgeTest {
         fleet.silent.clear();
 
         assertThat(canary()).isEqualTo(follower);
+    }
+
+    @Test
+    void shouldTakeTheCandidatesFromAVoterWhileTheQuorumDependsOnIt() {
+        fleet = new SimulatedRollout(3, 0, Audience.nodes(), Step.nodes(1));
+        PeerId other = fleet.voters.get(canary().equals(fleet.voters.get(0)) ? 2 : 0);
+
+        fleet.stop(other, MemberState.LEFT);
+        fleet.run(1);
+        assertThat(fleet.holders()).isEmpty();
+        fleet.run(60);
+        fleet.join(other.name(), Map.of());
+        fleet.run(100);
+
+        assertThat(fleet.summary()).startsWith("promoted");
+    }
+
+    @Test
+    void shouldAbortIfTheQuorumDependsOnAHolderThatRules3CannotReplace() {
+        fleet = new SimulatedRollout(
+                3, new RolloutPlan(Audience.nodes(), List.of(Step.nodes(1)), Duration.ofMinutes(1)));
+        fleet.populate(3, 0);
+        PeerId other = fleet.voters.get(canary().equals(fleet.voters.get(0)) ? 2 : 0);
+        fleet.control(RolloutAction.PAUSE);
+
+        fleet.stop(other, MemberState.LEFT);
+        fleet.run(1);
+
+        assertThat(fleet.summary()).startsWith("aborted").contains("quorum depends");
+    }
+
+    @Test
+    void shouldTakeTheCandidatesFromTheOnlyNodeThatCouldReplaceAVoter() {
+        fleet.withDisk.addAll(fleet.nodes.keySet());
+        PeerId canary = canary();
+        fleet.stop(fleet.voters.get(0), MemberState.LEFT);
+        fleet.run(1);
+        assertThat(fleet.holders()).containsExactly(canary);
+
+        fleet.withDisk.retainAll(Set.of(canary));
+        fleet.run(5);
+
+        assertThat(fleet.holders()).hasSize(1).doesNotContain(canary);
+    }
+
+    @Test
+    void shouldIgnoreOrderlyRestartsAndFaultsOfNonReadersForRequests() {
+        fleet = new SimulatedRollout(3, 2, Audience.requests(), Step.percent(100));
+        PeerId reader = PeerId.of("follower-0");
+        PeerId other = PeerId.of("follower-1");
+        fleet.control(RolloutAction.PAUSE);
+        fleet.findings = (node, well) ->
+                node.equals(other) ? new NodeReport.Finding(KeyUse.NONE, 0, 0, "check db failed", "") : well;
+
+        for (int i = 0; i < 5; i++) {
+            fleet.run(2);
+            fleet.stop(reader, MemberState.LEFT);
+            fleet.run(i % 2);
+            fleet.join(reader.name(), Map.of());
+        }
+        fleet.run(600);
+
+        assertThat(fleet.summary()).startsWith("paused");
     }
 
     private PeerId canary() {

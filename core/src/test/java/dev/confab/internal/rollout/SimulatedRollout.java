@@ -8,6 +8,8 @@ import dev.confab.internal.gossip.membership.NodeMetadata;
 import dev.confab.internal.state.Client;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.Rules;
+import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.internal.state.rollout.RolloutRecord;
@@ -27,50 +29,79 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** One rollout in virtual time: the state machine, a judge on each voter, and nodes that answer as a test says. */
+/** One rollout of two keys in virtual time: the state machine, a judge on each voter, and nodes that answer as a test says. */
 final class SimulatedRollout {
 
     static final int OBSERVED_SECONDS = 60;
+    static final long SECOND = 1_000_000_000;
 
-    /** Of a node that reads both keys of two. */
-    static final BitSet BOTH_KEYS = BitSet.valueOf(new long[] {3});
+    static final KeyUse READS_BOTH = reads(0b11);
 
-    private static final long SECOND = 1_000_000_000;
+    /** Of a node with a listener on the whole namespace. */
+    static final KeyUse LISTENS = new KeyUse(READS_BOTH.reached(), new BitSet(), new BitSet());
 
-    final Client client = Client.founded();
+    final Client client;
     final Map<PeerId, Member> nodes = new TreeMap<>();
     final List<PeerId> voters = new ArrayList<>();
     final Set<PeerId> silent = new HashSet<>();
     final Set<PeerId> withDisk = new HashSet<>();
+    final Set<PeerId> withCheck = new HashSet<>();
     final Set<PeerId> outdated = new HashSet<>();
     final Set<PeerId> inOtherRollouts = new HashSet<>();
+    final Map<PeerId, KeyUse> uses = new HashMap<>();
     final Map<PeerId, Long> starts = new HashMap<>();
     BiFunction<PeerId, NodeReport.Finding, NodeReport.Finding> findings = (node, well) -> well;
+    KeyUse usualUse = READS_BOTH;
     boolean hasLeader = true;
     int term = 1;
+    long now = -100 * SECOND;
 
     private final Map<PeerId, RolloutJudge> judges = new HashMap<>();
     private final Map<PeerId, Long> takenNanos = new HashMap<>();
-    private long now = -100 * SECOND;
+    private final Set<PeerId> left = new HashSet<>();
+    private final Command.StartRollout start;
+    private RolloutRecord rollout;
 
     SimulatedRollout(int voterCount, int followers, Audience audience, Step... steps) {
-        IntStream.range(0, voterCount).forEach(i -> voters.add(join("voter-" + i, Map.of())));
-        IntStream.range(0, followers).forEach(i -> join("follower-" + i, Map.of()));
-        client.send(new Command.StartRollout(
-                new RolloutPlan(audience, List.of(steps), Duration.ofSeconds(OBSERVED_SECONDS)),
-                List.of(new Operation.Put("app", "a", "1")),
-                false));
+        this(Rules.NEWEST.version(), new RolloutPlan(audience, List.of(steps), Duration.ofSeconds(OBSERVED_SECONDS)));
+        populate(voterCount, followers);
     }
 
+    /** Without nodes. */
+    SimulatedRollout(int rules, RolloutPlan plan) {
+        client = Client.foundedWithRules(rules);
+        start = new Command.StartRollout(
+                plan, List.of(new Operation.Put("app", "a", "1"), new Operation.Put("app", "b", "1")), false);
+        send(start);
+    }
+
+    static KeyUse reads(long keys) {
+        BitSet read = BitSet.valueOf(new long[] {keys});
+        return new KeyUse(read, read, new BitSet());
+    }
+
+    void populate(int voterCount, int followers) {
+        IntStream.range(0, voterCount).forEach(i -> voters.add(join("voter-" + i, Map.of())));
+        IntStream.range(0, followers).forEach(i -> join("follower-" + i, Map.of()));
+    }
+
+    /** Starts a node, or restarts the one of that name. */
     PeerId join(String name, Map<String, String> labels) {
         PeerId id = PeerId.of(name);
-        nodes.put(id, new Member(id, new Address(name, 1), 1, MemberState.ALIVE, NodeMetadata.of(labels)));
+        long incarnation = starts.merge(id, 1L, Long::sum);
+        nodes.put(id, new Member(id, new Address(name, 1), incarnation, MemberState.ALIVE, NodeMetadata.of(labels)));
+        silent.remove(id);
+        takenNanos.remove(id);
+        judges.remove(id);
         return id;
     }
 
     void stop(PeerId node, MemberState state) {
         silent.add(node);
         nodes.put(node, nodes.get(node).as(state));
+        if (state == MemberState.LEFT) {
+            left.add(node);
+        }
     }
 
     PeerId leader() {
@@ -78,65 +109,103 @@ final class SimulatedRollout {
     }
 
     RolloutRecord rollout() {
-        return Rollouts.find(client.machine.state(), "r2").orElseThrow();
+        return rollout;
+    }
+
+    boolean isOpen() {
+        return rollout.progress().phase().isOpen();
     }
 
     String summary() {
-        return rollout().summary() + "; " + rollout().progress().note();
+        return rollout.summary() + "; " + rollout.progress().note();
     }
 
+    /** The living nodes that are to have the candidates. */
     List<PeerId> holders() {
-        RolloutRecord rollout = rollout();
         return nodes.values().stream()
-                .filter(node -> NodeAudience.includes(rollout, node))
+                .filter(node -> !node.state().isGone() && NodeAudience.includes(rollout, node))
                 .map(Member::id)
                 .toList();
     }
 
     void control(RolloutAction action) {
-        client.send(Command.ControlRollout.byHand("r2", action));
+        send(Command.ControlRollout.byHand("r2", action));
+    }
+
+    private void send(Command command) {
+        client.send(command);
+        rollout = Rollouts.find(client.machine.state(), "r2").orElseThrow();
     }
 
     /** One round each second. */
     void run(int seconds) {
-        for (int i = 0; i < seconds && rollout().progress().phase().isOpen(); i++) {
+        for (int i = 0; i < seconds && isOpen(); i++) {
             now += SECOND;
-            round(rollout());
+            round();
         }
     }
 
-    private void round(RolloutRecord rollout) {
-        holders().forEach(node -> takenNanos.putIfAbsent(node, now));
-        voters.forEach(voter -> judges.computeIfAbsent(voter, absent -> new RolloutJudge(rollout))
-                .beginRound(rollout, hasLeader && voter.equals(leader()) ? term : 0, nodes, now));
+    /** What a preview would say before the first round. */
+    List<String> forecast() {
+        RolloutKeys keys = RolloutKeys.ofPreview(client.machine.state(), start);
+        Map<PeerId, NodeReport> reports = nodes.keySet().stream()
+                .collect(Collectors.toMap(node -> node, node -> report(node, NodeReport.PREVIEW)));
+        return new Forecaster(start, keys)
+                .forecast(List.copyOf(nodes.values()), new Reports(reports, outdated), risk())
+                .lines();
+    }
+
+    private void round() {
+        List<PeerId> holders = holders();
+        takenNanos.keySet().retainAll(holders);
+        holders.forEach(node -> takenNanos.putIfAbsent(node, now));
+        voters.forEach(this::beginRound);
+        left.clear();
         if (hasLeader) {
             RolloutJudge judge = judges.get(leader());
-            Set<PeerId> atRisk = new HashSet<>(inOtherRollouts);
-            atRisk.addAll(holders());
-            Set<PeerId> gone = voters.stream()
-                    .filter(voter -> nodes.get(voter).state().isGone())
-                    .collect(Collectors.toSet());
-            VoterRisk risk = new VoterRisk(leader(), Set.copyOf(voters), Set.copyOf(voters), gone, atRisk);
+            VoterRisk risk = risk();
             Map<PeerId, NodeReport> reports = nodes.values().stream()
                     .filter(node -> judge.needsReportOf(node, risk))
                     .map(Member::id)
                     .filter(node -> !silent.contains(node) && !outdated.contains(node))
-                    .collect(Collectors.toMap(node -> node, node -> report(node, rollout)));
-
-            judge.decide(new Reports(reports, outdated), risk).ifPresent(client::send);
+                    .collect(Collectors.toMap(node -> node, node -> report(node, "r2")));
+            judge.decide(new Reports(reports, outdated), risk).ifPresent(this::send);
         }
     }
 
-    private NodeReport report(PeerId node, RolloutRecord rollout) {
+    private void beginRound(PeerId voter) {
+        State state = client.machine.state();
+        long ledTerm = hasLeader && voter.equals(leader()) ? term : 0;
+        judges.computeIfAbsent(voter, absent -> new RolloutJudge(rollout, RolloutKeys.of(state, rollout)))
+                .beginRound(
+                        rollout,
+                        new RolloutJudge.Round(ledTerm, state.settings().version(), nodes, left, now));
+    }
+
+    private VoterRisk risk() {
+        Set<PeerId> atRisk = new HashSet<>(inOtherRollouts);
+        nodes.values().stream()
+                .filter(node -> NodeAudience.includes(rollout, node))
+                .forEach(node -> atRisk.add(node.id()));
+        Set<PeerId> gone = voters.stream()
+                .filter(voter -> nodes.get(voter).state().isGone())
+                .collect(Collectors.toSet());
+        return new VoterRisk(leader(), Set.copyOf(voters), Set.copyOf(voters), gone, atRisk);
+    }
+
+    private NodeReport report(PeerId node, String id) {
         NodeReport.Finding well = new NodeReport.Finding(
-                BOTH_KEYS,
+                uses.getOrDefault(node, usualUse),
                 now - takenNanos.getOrDefault(node, now + 1),
                 rollout.progress().step(),
+                "",
                 "");
-        return NodeReport.decode(new NodeReport(
-                        starts.getOrDefault(node, 0L),
-                        withDisk.contains(node),
-                        Map.of("r2", findings.apply(node, well)))
-                .encode());
+        NodeReport report = new NodeReport(
+                starts.get(node),
+                withDisk.contains(node),
+                NodeReport.Role.FOLLOWER,
+                withCheck.contains(node),
+                Map.of(id, findings.apply(node, well)));
+        return NodeReport.decode(report.encode());
     }
 }

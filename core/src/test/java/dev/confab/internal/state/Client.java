@@ -42,6 +42,12 @@ public final class Client {
         return client;
     }
 
+    public static Client foundedWithRules(int rules) {
+        Client client = new Client(new StateMachine(), 7);
+        client.send(new Command.Found(CLUSTER, EPOCH, Limits.DEFAULT, rules));
+        return client;
+    }
+
     public Request request(Command command) {
         return new Request(
                 new RequestId(origin, ++sequence),

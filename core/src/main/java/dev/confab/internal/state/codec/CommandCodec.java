@@ -51,7 +51,7 @@ final class CommandCodec {
 
     private static final int TEXT_BYTES_MAX = (int) Limit.STORE_BYTES.byDefault();
     private static final int COUNT_MAX = 10_000_000;
-    private static final int ROLLOUT_TEXT_BYTES_MAX = 64 * 1024;
+    private static final int ROLLOUT_TEXT_BYTES_MAX = RolloutText.BYTES_MAX;
 
     private CommandCodec() {}
 

@@ -1,16 +1,17 @@
 package dev.confab.internal.state.rollout;
 
+import java.util.Collections;
 import java.util.List;
 
 /**
  * Who of an audience has the candidates. With this each node and each request decides alone, and all alike. Immutable.
  *
  * @param threshold those whose {@linkplain AudienceHash position} is below it
- * @param admittedVoters voters that have them, whatever their position
- * @param excludedVoters voters that do not, whatever their position
+ * @param admitted nodes that have them, whatever their position
+ * @param excluded nodes that do not, whatever their position
  * @param nodes how many nodes that made when the leader chose it; 0 for requests
  */
-public record Admission(long threshold, List<String> admittedVoters, List<String> excludedVoters, int nodes) {
+public record Admission(long threshold, List<String> admitted, List<String> excluded, int nodes) {
 
     public static final Admission NOBODY = ofShare(0);
 
@@ -19,8 +20,8 @@ public record Admission(long threshold, List<String> admittedVoters, List<String
             throw new IllegalArgumentException(
                     "a threshold must be 0 to " + AudienceHash.POSITIONS + ", was " + threshold);
         }
-        admittedVoters = admittedVoters.stream().distinct().sorted().toList();
-        excludedVoters = excludedVoters.stream().distinct().sorted().toList();
+        admitted = admitted.stream().distinct().sorted().toList();
+        excluded = excluded.stream().distinct().sorted().toList();
     }
 
     static Admission ofShare(long threshold) {
@@ -28,6 +29,10 @@ public record Admission(long threshold, List<String> admittedVoters, List<String
     }
 
     public boolean includes(String node, long position) {
-        return admittedVoters.contains(node) || (position < threshold && !excludedVoters.contains(node));
+        return isListed(node, admitted) || (position < threshold && !isListed(node, excluded));
+    }
+
+    private static boolean isListed(String node, List<String> sorted) {
+        return Collections.binarySearch(sorted, node) >= 0;
     }
 }

@@ -5,6 +5,7 @@ import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.NameRules;
 import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.rollout.RolloutPhase;
@@ -153,13 +154,18 @@ public final class RolloutCommands {
         };
     }
 
+    /** Takes the requested step. From {@link Rules#REPLACING_HOLDERS} on, the leader can also choose other nodes for the present one. */
     public Result admit(Command.AdmitNodes command) {
+        boolean mayReplace = state.settings().version() >= Rules.REPLACING_HOLDERS;
         return Rollouts.findOpen(state, command.id())
-                .filter(rollout -> rollout.revision() == command.seenRevision()
-                        && rollout.progress().requestedStep() > 0)
+                .filter(rollout -> rollout.revision() == command.seenRevision())
+                .filter(rollout -> rollout.progress().requestedStep() > 0
+                        || (mayReplace
+                                && !rollout.isForRequests()
+                                && rollout.progress().step() > 0))
                 .map(rollout -> accepted(
                         rollout,
-                        rollout.progress().at(rollout.progress().requestedStep(), command.admission()),
+                        rollout.progress().at(rollout.progress().latestStep(), command.admission()),
                         rollout.cause().author()))
                 .orElseGet(Result.Unchanged::new);
     }

@@ -28,7 +28,7 @@ public record RolloutProgress(RolloutPhase phase, int step, int requestedStep, A
     }
 
     /** The step at which it is, or is about to be. */
-    int latestStep() {
+    public int latestStep() {
         return Math.max(step, requestedStep);
     }
 }

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** Rollouts and candidates as the values of reserved keys. All readers throw {@link MalformedException} for any other text. */
 public final class RolloutText {
 
+    /** The most that a text in a command may have. Voters cannot read a longer one. */
+    public static final int BYTES_MAX = 64 * 1024;
+
     private static final long FORMAT = 1;
     private static final String PUT = "=";
     private static final String REMOVE = "-";
@@ -89,8 +92,8 @@ public final class RolloutText {
 
     public static String of(Admission admission) {
         FieldWriter writer = new FieldWriter().number(admission.threshold());
-        writeList(writer, admission.admittedVoters());
-        writeList(writer, admission.excludedVoters());
+        writeList(writer, admission.admitted());
+        writeList(writer, admission.excluded());
         return writer.number(admission.nodes()).done();
     }
 

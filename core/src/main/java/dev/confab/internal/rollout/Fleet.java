@@ -1,0 +1,204 @@
+package dev.confab.internal.rollout;
+
+import dev.confab.gossip.membership.MemberState;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.state.rollout.RolloutRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The audience of one rollout as a voter sees it: who starts, who has the candidates, who leaves. Confined to the node loop. */
+final class Fleet {
+
+    /** How long the place of a holder that has left is kept for its restart. */
+    static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** The same for a running node that left soon after it took the candidates. Another holder shows sooner whether they were the reason. */
+    private static final long SUSPECT_RESTART_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final SortedMap<PeerId, NodeRun> runs = new TreeMap<>(); // the latest of each node
+    private final Departures departures;
+    private RolloutRecord rollout;
+    private boolean hasLooked;
+    private long nowNanos;
+    private long changedNanos;
+
+    Fleet(RolloutRecord rollout) {
+        this.rollout = rollout;
+        this.departures = new Departures(rollout.plan().observation());
+    }
+
+    /** @param left the nodes that said goodbye since the last call; they may be back already */
+    void see(RolloutRecord latest, Map<PeerId, Member> nodes, Set<PeerId> left, long atNanos) {
+        rollout = latest;
+        nowNanos = atNanos;
+        runs.keySet().removeIf(node -> !isInAudience(nodes.get(node)));
+        nodes.values().stream().filter(this::isInAudience).forEach(node -> see(node, left.contains(node.id())));
+        hasLooked = true;
+        departures.clear(holders(), nowNanos);
+    }
+
+    private boolean isInAudience(@Nullable Member node) {
+        return node != null && NodeAudience.matches(rollout.plan().audience(), node);
+    }
+
+    private void see(Member node, boolean hasLeft) {
+        NodeRun run = runs.get(node.id());
+        if (run != null && !run.hasEnded && hasLeft && !node.state().isGone()) {
+            follow(run, run.member.as(MemberState.LEFT));
+        }
+        if (run == null || (run.hasEnded && node.incarnation() > run.member.incarnation())) {
+            run = begin(node);
+        }
+        if (!run.hasEnded) {
+            follow(run, node);
+        }
+    }
+
+    /** A node that is first seen when it has left had a run too short for a round. One that is first seen dead died earlier. */
+    private NodeRun begin(Member node) {
+        boolean isPast = node.state() == MemberState.DEAD || (!hasLooked && node.state() == MemberState.LEFT);
+        NodeRun run = new NodeRun(node, hasLooked, !isPast && NodeAudience.includes(rollout, node), nowNanos);
+        NodeRun last = runs.put(node.id(), run);
+        if (last != null) {
+            run.isFirstOfItsName = false;
+            run.reads.or(last.reads);
+            run.crashes = last.crashes;
+        }
+        if (isPast) {
+            run.hasEnded = true;
+        } else if (hasLooked) {
+            departures.onJoined(run);
+            noteChangeOf(run);
+        } else {
+            run.wellSinceNanos -= Trial.PROBATION_NANOS_MAX; // it took the candidates before this voter started
+        }
+        return run;
+    }
+
+    /** A node can take the candidates and end between two rounds. A dead holder stays, for the judge to find. */
+    private void follow(NodeRun run, Member node) {
+        run.member = node;
+        if (run.isIncluded != NodeAudience.includes(rollout, node)) {
+            run.include(!run.isIncluded, nowNanos);
+            changedNanos = nowNanos;
+        }
+        if (node.state() == MemberState.LEFT) {
+            leave(run);
+        } else if (node.state() == MemberState.DEAD && !run.isHolder()) {
+            run.hasEnded = true;
+        }
+    }
+
+    private void leave(NodeRun run) {
+        run.hasEnded = true;
+        run.endedNanos = nowNanos;
+        noteChangeOf(run);
+        if (!rollout.isForRequests()) {
+            departures.onLeft(run);
+        }
+    }
+
+    private void noteChangeOf(NodeRun run) {
+        if (run.isHolder() && !rollout.isForRequests()) {
+            changedNanos = nowNanos;
+        }
+    }
+
+    void hear(Reports reports, Readers readers) {
+        for (NodeRun run : living().toList()) {
+            NodeReport report = reports.byNode().get(run.id());
+            if (report != null) {
+                hear(runOf(run, report), report, readers);
+            } else if (reports.outdated().contains(run.id())) {
+                run.isUnaffected = true;
+            }
+        }
+    }
+
+    /** A crash and a restart can be too quick for the failure detector. */
+    private NodeRun runOf(NodeRun known, NodeReport report) {
+        if (known.start == null || known.start == report.start()) {
+            return known;
+        }
+        known.crashes += known.isHolder() ? 1 : 0;
+        leave(known);
+        return begin(known.member.as(MemberState.ALIVE));
+    }
+
+    private void hear(NodeRun run, NodeReport report, Readers readers) {
+        NodeReport.Finding finding = report.about(rollout.id()).orElse(NodeReport.Finding.without(KeyUse.NONE));
+        run.start = report.start();
+        run.wellSinceNanos = nowNanos - Math.max(0, finding.wellNanos());
+        run.reads.or(readers.readBy(finding.keys(), report.hasCheck()));
+        run.isUnaffected = rollout.isForRequests() && finding.keys().reached().isEmpty() && finding.servedStep() == 0;
+    }
+
+    /** Begins to count crashes and early leaves anew. */
+    void observeAgain() {
+        runs.values().forEach(run -> run.crashes = 0);
+        departures.observeAgain();
+        changedNanos = nowNanos;
+    }
+
+    Stream<NodeRun> living() {
+        return runs.values().stream().filter(run -> !run.hasEnded);
+    }
+
+    /** The nodes that have the candidates, those that died with them included. */
+    List<NodeRun> holders() {
+        return living().filter(NodeRun::isHolder).toList();
+    }
+
+    /** Whether a node of that name runs and is to have the candidates. */
+    boolean includes(PeerId node) {
+        NodeRun run = runs.get(node);
+        return run != null && !run.hasEnded && run.isIncluded;
+    }
+
+    /** The holders that have left, and whose place is kept because they may return. */
+    List<NodeRun> restarting() {
+        return runs.values().stream()
+                .filter(run -> run.hasEnded && run.isHolder() && NodeAudience.includes(rollout, run.member))
+                .filter(this::mayReturn)
+                .toList();
+    }
+
+    /** A failed start keeps its place in any case: only another start can show whether the candidates are to blame. */
+    private boolean mayReturn(NodeRun left) {
+        long awayNanos = nowNanos - left.endedNanos;
+        boolean isSuspect = awayNanos < RESTART_NANOS && departures.suspects().contains(left);
+        if (isSuspect && left.hasStartedWithCandidates) {
+            return true;
+        }
+        return awayNanos < (isSuspect ? SUSPECT_RESTART_NANOS : RESTART_NANOS)
+                && living().noneMatch(run -> isReplacement(run, left));
+    }
+
+    private boolean isReplacement(NodeRun run, NodeRun left) {
+        return run.isNewcomer
+                && run.isFirstOfItsName
+                && left.endedNanos - run.seenNanos < RESTART_NANOS
+                && run.isOfSameApplicationAs(left);
+    }
+
+    Departures departures() {
+        return departures;
+    }
+
+    /** The departures that count against the rollout. */
+    List<NodeRun> countedDepartures() {
+        return departures.counted(holders(), nowNanos);
+    }
+
+    /** For how long the holders have been the same during this observation. */
+    long unchangedNanos() {
+        return nowNanos - changedNanos;
+    }
+}

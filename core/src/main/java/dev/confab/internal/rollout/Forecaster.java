@@ -1,0 +1,150 @@
+package dev.confab.internal.rollout;
+
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.state.Cause;
+import dev.confab.internal.state.Command;
+import dev.confab.internal.state.rollout.Admission;
+import dev.confab.internal.state.rollout.RolloutPlan;
+import dev.confab.internal.state.rollout.RolloutProgress;
+import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.rollout.RolloutPhase;
+import dev.confab.rollout.Step;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Makes a {@link Forecast} by running the leader's {@link StepPlanner} over all steps. Not thread-safe. */
+final class Forecaster {
+
+    private final RolloutPlan plan;
+    private final boolean isPaused;
+    private final RolloutKeys keys;
+    private final RolloutRecord rollout;
+    private final List<String> steps = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    Forecaster(Command.StartRollout start, RolloutKeys keys) {
+        this.plan = start.plan();
+        this.isPaused = start.isPaused();
+        this.keys = keys;
+        this.rollout = new RolloutRecord(
+                NodeReport.PREVIEW,
+                0,
+                Instant.EPOCH,
+                new Cause("preview", "preview", ""),
+                plan,
+                List.copyOf(keys.byNamespace().keySet()),
+                new RolloutProgress(RolloutPhase.RUNNING, 0, 1, Admission.NOBODY, ""));
+    }
+
+    Forecast forecast(List<Member> nodes, Reports reports, VoterRisk voters) {
+        String end = rollout.isForRequests() ? forRequests(reports) : forNodes(nodes, reports, voters);
+        return new Forecast(steps, warnings, end);
+    }
+
+    /** Release 0.2.0 reports no reader, so none is missed if such a node is there. */
+    private String forRequests(Reports reports) {
+        steps.add("to " + plan.audience());
+        plan.steps().forEach(step -> addStep(step + " of them"));
+        boolean mayBeRead = reports.byNode().keySet().stream()
+                .anyMatch(node -> reports.role(node) == NodeReport.Role.UNKNOWN
+                        || !reports.keyUse(node, rollout.id()).read().isEmpty());
+        return mayBeRead
+                ? promotion(", if requests read it at each step")
+                : stall(
+                        "at step 1",
+                        "no node has a setting on " + keys.describe(keys.all()) + ", so no request gets it");
+    }
+
+    private String forNodes(List<Member> nodes, Reports reports, VoterRisk voters) {
+        Readers readers = new Readers(keys);
+        readers.learn(rollout, nodes, reports);
+        Fleet fleet = new Fleet(rollout);
+        Map<PeerId, Member> byId = nodes.stream().collect(Collectors.toMap(Member::id, node -> node));
+        fleet.see(rollout, byId, Set.of(), 0);
+        fleet.hear(reports, readers);
+        long audience =
+                fleet.living().filter(run -> reports.hasAnswered(run.id())).count();
+        if (audience == 0) {
+            return stall("before the first step", "there are no " + plan.audience() + " now" + otherValues(nodes));
+        }
+
+        StepPlanner everybody = new StepPlanner(rollout, fleet, readers, reports, voters);
+        everybody.fill(Step.percent(100));
+        steps.add("to " + plan.audience() + ": " + audience + " now, of which " + everybody.holders()
+                + " can have it before the promotion");
+        if (everybody.holders() == 0) {
+            return stall(
+                    "before the first step",
+                    "no node can try it, since the leader and a majority of the voters never do; add a node, or promote it by hand");
+        }
+        readers.warning().ifPresent(warnings::add);
+        long readerCount = fleet.living().filter(run -> !run.reads.isEmpty()).count();
+        return runSteps(new StepPlanner(rollout, fleet, readers, reports, voters), audience, readerCount)
+                .orElseGet(() -> promotion(""));
+    }
+
+    /** Returns where it would stall. */
+    private Optional<String> runSteps(StepPlanner planner, long audience, long readers) {
+        for (Step step : plan.steps()) {
+            planner.fill(step);
+            String where = "at step " + steps.size();
+            if (!StepPlanner.isStorable(planner.admission(step))) {
+                return Optional.of(stall(where, StepPlanner.TOO_MANY_NAMES));
+            }
+            addStep(Wording.nodes(planner.holders()) + remark(planner, step, audience, readers));
+            BitSet untried = planner.untried();
+            if (!untried.isEmpty()) {
+                return Optional.of(stall(
+                        where,
+                        "the nodes that read " + keys.describe(untried)
+                                + " cannot try it: they are outside the audience, or needed as voters"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Readers come first, so a small share of a mixed audience can be most of them. */
+    private static String remark(StepPlanner planner, Step step, long audience, long readers) {
+        if (planner.holders() > step.countOf(audience)) {
+            return ", so that each key has a reader";
+        }
+        return readers == 0 || readers == audience
+                ? ""
+                : ", with " + planner.readers() + " of the " + readers + " that read the keys";
+    }
+
+    /** Helps to find a mistyped label. */
+    private String otherValues(List<Member> nodes) {
+        List<String> labels = nodes.stream()
+                .filter(node -> !node.state().isGone() && node.nodeMetadata().isApplication())
+                .flatMap(node -> node.nodeMetadata().labels().entrySet().stream())
+                .map(label -> label.getKey() + "=" + label.getValue())
+                .distinct()
+                .sorted()
+                .toList();
+        return labels.isEmpty() ? "; no node has a label" : "; nodes have the labels " + Wording.list(labels);
+    }
+
+    private void addStep(String size) {
+        String until = isPaused ? "until it is advanced" : "observed for " + Wording.duration(plan.observation());
+        steps.add("step " + steps.size() + ": " + size + ", " + until);
+    }
+
+    private String promotion(String condition) {
+        return isPaused
+                ? "it stays at step 1 until it is advanced, resumed or promoted"
+                : "then it is promoted for everybody" + condition;
+    }
+
+    private String stall(String where, String why) {
+        warnings.add(why);
+        return "it would pause " + where + ", and not be promoted";
+    }
+}

@@ -1,0 +1,61 @@
+package dev.confab.internal.rollout;
+
+import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.state.KeyGroups;
+import dev.confab.internal.watch.WatchUsage;
+import java.util.BitSet;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * What one node does with the keys of a rollout, by their numbers in {@link RolloutKeys}. The sets are never changed.
+ *
+ * @param reached those that reach a setting, a bean or any listener
+ * @param read the same without listeners on a whole namespace, which say nothing about a key
+ * @param needingRestart those whose present value a bean takes only at the next start
+ */
+record KeyUse(BitSet reached, BitSet read, BitSet needingRestart) {
+
+    static final KeyUse NONE = new KeyUse(new BitSet(), new BitSet(), new BitSet());
+
+    /** Takes time in proportion to the settings and listeners, so not on the node loop. */
+    static KeyUse of(ReadPath reads, RolloutKeys keys) {
+        KeyUse use = new KeyUse(new BitSet(), new BitSet(), new BitSet());
+        int first = 0;
+        for (String namespace : keys.byNamespace().keySet()) {
+            SortedSet<String> names = keys.in(namespace);
+            Predicate<String> isSet = reads.settings().usage().reaches(namespace);
+            mark(use.read, first, names, isSet);
+            if (!keys.isForRequests()) {
+                WatchUsage watches = reads.watches().usage(namespace);
+                mark(use.read, first, names, watches.named(names)::contains);
+                mark(use.read, first, names, reads.beans().binds(namespace));
+                mark(use.reached, first, names, watches.reached(names)::contains);
+                mark(use.needingRestart, first, names, needsRestart(reads, namespace));
+            }
+            first += names.size();
+        }
+        use.reached.or(use.read);
+        return use;
+    }
+
+    private static Predicate<String> needsRestart(ReadPath reads, String namespace) {
+        Set<String> pending = reads.beans().pendingRestarts().stream()
+                .filter(restart -> restart.namespace().equals(namespace))
+                .map(restart -> KeyGroups.uniform(restart.key()))
+                .collect(Collectors.toSet());
+        return key -> pending.contains(KeyGroups.uniform(key));
+    }
+
+    private static void mark(BitSet numbers, int first, SortedSet<String> keys, Predicate<String> test) {
+        int number = first;
+        for (String key : keys) {
+            if (test.test(key)) {
+                numbers.set(number);
+            }
+            number++;
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package dev.confab.internal.rollout;
+
+import dev.confab.internal.state.rollout.RolloutRecord;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Whether one round of reports is enough to pass a step whose observation time is over. Confined to the node loop. */
+final class StepEvidence {
+
+    private final RolloutRecord rollout;
+    private final Fleet fleet;
+    private final Readers readers;
+    private final Reports reports;
+    private final long observationNanos;
+    private final List<NodeRun> holders;
+    private final List<NodeRun> well;
+
+    StepEvidence(RolloutRecord rollout, Fleet fleet, Readers readers, Reports reports) {
+        this.rollout = rollout;
+        this.fleet = fleet;
+        this.readers = readers;
+        this.reports = reports;
+        this.observationNanos = rollout.plan().observation().toNanos();
+        this.holders = fleet.holders();
+        this.well = holders.stream()
+                .filter(run -> finding(run).wellNanos() >= observationNanos)
+                .toList();
+    }
+
+    /** What is missing; empty if the step has passed. The observation began at that time. */
+    Optional<String> gap(RolloutKeys keys, long sinceNanos) {
+        Optional<String> awaited = holders.stream()
+                .flatMap(run -> whyAwaited(run, run.takenNanos - sinceNanos).stream())
+                .findFirst();
+        return rollout.isForRequests()
+                ? awaited.or(this::missingRequest)
+                : awaited.or(this::missingMajority)
+                        .or(() -> missingReader(keys))
+                        .or(this::missingSuccessor);
+    }
+
+    /**
+     * A holder that came during the observation has to outlive its probation only, and one that came after it is not waited for.
+     * Otherwise no step would end in a fleet that changes all the time.
+     */
+    private Optional<String> whyAwaited(NodeRun run, long lateNanos) {
+        NodeReport.Finding finding = finding(run);
+        long neededNanos = lateNanos <= 0
+                ? observationNanos
+                : Math.min(observationNanos, Trial.probationNanos(rollout.plan().observation()));
+        if (finding.wellNanos() >= neededNanos || lateNanos > observationNanos) {
+            return Optional.empty();
+        } else if (!reports.hasAnswered(run.id())) {
+            return Optional.of("node " + run.id() + " does not answer");
+        }
+        return Optional.of("node " + run.id() + " has not applied the candidates for long enough"
+                + (finding.delay().isEmpty() ? "" : ": " + finding.delay()));
+    }
+
+    private Optional<String> missingRequest() {
+        int step = rollout.progress().step();
+        return well.stream().anyMatch(run -> finding(run).servedStep() == step)
+                ? Optional.empty()
+                : Optional.of("no request has read a candidate early enough in this step");
+    }
+
+    private Optional<String> missingMajority() {
+        int places = holders.size() + fleet.restarting().size();
+        return 2 * well.size() > places
+                ? Optional.empty()
+                : Optional.of("only " + well.size() + " of " + Wording.nodes(places) + " stayed well for long enough");
+    }
+
+    private Optional<String> missingReader(RolloutKeys keys) {
+        BitSet untried = readers.untriedBy(
+                well.stream().map(run -> readers.readBy(finding(run).keys(), reports.hasCheck(run.id()))));
+        return untried.isEmpty()
+                ? Optional.empty()
+                : Optional.of("only nodes without the candidates read " + keys.describe(untried));
+    }
+
+    /** Other applications prove nothing about the one that lost a holder: it may read the keys with a plain {@code get}. */
+    private Optional<String> missingSuccessor() {
+        return fleet.departures().suspects().stream()
+                .filter(left -> !left.hasStartedWithCandidates && well.stream().noneMatch(left::isOfSameApplicationAs))
+                .map(
+                        left -> "node " + left.id()
+                                + " left soon after it took the candidates, and no other node of its application has tried them")
+                .findFirst();
+    }
+
+    /** What a step that has passed has shown, and what not. */
+    String note(RolloutKeys keys) {
+        BitSet needingRestart = new BitSet();
+        holders.forEach(run -> needingRestart.or(finding(run).keys().needingRestart()));
+        return Stream.of(
+                        Stream.of(Wording.nodes(well.size()) + " stayed well for "
+                                + Wording.duration(rollout.plan().observation()) + " at step "
+                                + rollout.progress().step()),
+                        readers.warning().filter(warning -> !rollout.isForRequests()).stream(),
+                        Stream.of(needingRestart)
+                                .filter(numbers -> !numbers.isEmpty())
+                                .map(numbers -> "not tried, needs a restart: " + keys.describe(numbers)),
+                        fleet.departures().suspects().stream()
+                                .map(left -> "node " + left.id() + " left soon after it took the candidates"))
+                .flatMap(part -> part)
+                .collect(Collectors.joining("; "));
+    }
+
+    private NodeReport.Finding finding(NodeRun run) {
+        return reports.finding(run.id(), rollout.id()).orElse(NodeReport.Finding.without(KeyUse.NONE));
+    }
+}

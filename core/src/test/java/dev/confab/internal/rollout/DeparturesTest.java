@@ -1,0 +1,171 @@
+package dev.confab.internal.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.gossip.membership.MemberState;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.state.rollout.RolloutAction;
+import dev.confab.internal.state.rollout.RolloutPlan;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.Step;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Holders that leave in order, and nodes that join. The audience is the application "web". */
+final class DeparturesTest {
+
+    private static final Map<String, String> WEB = Map.of("application", "web");
+
+    private SimulatedRollout fleet;
+
+    @Test
+    void shouldStopAtTwoNodesThatAValueShutsDown() {
+        start(10, Step.nodes(1), 15);
+        Set<PeerId> hit = new HashSet<>();
+
+        for (int second = 0; second < 40 && fleet.isOpen(); second++) {
+            hit.addAll(fleet.holders());
+            fleet.holders().forEach(this::leave);
+            fleet.run(1);
+        }
+
+        assertThat(fleet.summary()).startsWith("aborted, step 1").contains("left soon");
+        assertThat(hit).hasSize(2);
+    }
+
+    @Test
+    void shouldAbortIfTwoOfManyHoldersLeaveAndNothingElseHappens() {
+        start(10, Step.percent(50), 15);
+
+        fleet.holders().subList(0, 2).forEach(this::leave);
+        fleet.run(600);
+
+        assertThat(fleet.summary()).startsWith("aborted, step 1");
+    }
+
+    @Test
+    void shouldAbortForStartsTooShortForARound() {
+        start(2, Step.percent(100), 15);
+
+        leave(fleet.join("new-0", WEB));
+        leave(fleet.join("new-1", WEB));
+        fleet.run(600);
+
+        assertThat(fleet.summary()).startsWith("aborted, step 1").endsWith("new-0, new-1");
+    }
+
+    @Test
+    void shouldGoOnAfterOneDepartureAndSaySo() {
+        start(2, Step.nodes(1), 15);
+        PeerId canary = fleet.holders().get(0);
+
+        leave(canary);
+        fleet.run(600);
+
+        assertThat(fleet.summary()).startsWith("promoted").endsWith(canary + " left soon after it took the candidates");
+    }
+
+    @Test
+    void shouldKeepThePlaceOfACanaryThatRestarts() {
+        start(5, Step.nodes(1), 300);
+        PeerId canary = fleet.holders().get(0);
+
+        for (int i = 0; i < 3; i++) {
+            fleet.run(70);
+            leave(canary);
+            fleet.run(20);
+            fleet.join(canary.name(), WEB);
+        }
+
+        assertThat(fleet.summary()).startsWith("running");
+        assertThat(fleet.holders()).containsExactly(canary);
+    }
+
+    @Test
+    void shouldPauseThirtySecondsAfterTheOnlyNodeHasLeft() {
+        start(1, Step.nodes(1), 300);
+        fleet.run(100);
+
+        leave(fleet.holders().get(0));
+        fleet.run(30);
+        assertThat(fleet.summary()).startsWith("running");
+        fleet.run(1);
+
+        assertThat(fleet.summary()).startsWith("paused, step 1").contains("there are no nodes");
+    }
+
+    @Test
+    void shouldReplaceAHolderWhilePaused() {
+        start(3, Step.nodes(1), 15);
+        fleet.control(RolloutAction.PAUSE);
+        fleet.run(20);
+
+        PeerId newcomer = fleet.join("new", WEB);
+        leave(fleet.holders().get(0));
+        fleet.run(1);
+
+        assertThat(fleet.holders()).containsExactly(newcomer);
+        assertThat(fleet.summary()).startsWith("paused");
+    }
+
+    @Test
+    void shouldPauseIfHoldersKeepLeavingAfterTheirProbation() {
+        start(20, Step.nodes(1), 300);
+
+        for (int i = 0; i < 10; i++) {
+            fleet.run(100);
+            fleet.holders().forEach(this::leave);
+        }
+
+        assertThat(fleet.summary()).startsWith("paused").contains("6 nodes with the candidates left");
+    }
+
+    @Test
+    void shouldAdmitNoNewcomerAtAStepThatCountsNodes() {
+        start(2, Step.nodes(1), 300);
+        List<PeerId> before = fleet.holders();
+
+        join(1_000);
+        fleet.run(5);
+
+        assertThat(fleet.holders()).isEqualTo(before);
+    }
+
+    @Test
+    void shouldKeepAShareWhenTheFleetGrows() {
+        start(2, Step.percent(5), 300);
+
+        join(1_000);
+        fleet.run(5);
+
+        assertThat(fleet.holders()).hasSizeBetween(51, 70);
+    }
+
+    @Test
+    void shouldPauseInsteadOfNamingMoreNodesThanVotersCanRead() {
+        start(8_000, Step.nodes(7_000), 300);
+
+        assertThat(fleet.summary()).startsWith("paused, before the first step").contains("too many nodes");
+    }
+
+    private void start(int pods, Step step, int observedSeconds) {
+        Audience audience = Audience.nodes().label("application", "web");
+        fleet = new SimulatedRollout(4, new RolloutPlan(audience, List.of(step), Duration.ofSeconds(observedSeconds)));
+        fleet.populate(3, 0);
+        join(pods);
+        fleet.run(2);
+    }
+
+    private void join(int pods) {
+        IntStream.range(0, pods).forEach(i -> fleet.join("web-" + fleet.nodes.size(), WEB));
+    }
+
+    private void leave(PeerId node) {
+        fleet.stop(node, MemberState.LEFT);
+    }
+}

@@ -1,0 +1,126 @@
+package dev.confab.internal.rollout;
+
+import static dev.confab.internal.rollout.SimulatedRollout.LISTENS;
+import static dev.confab.internal.rollout.SimulatedRollout.READS_BOTH;
+import static dev.confab.internal.rollout.SimulatedRollout.reads;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.gossip.membership.MemberState;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.Step;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Who is chosen, and whose evidence counts. Three voters and 20 followers listen to the whole namespace. */
+final class ReadersTest {
+
+    private final SimulatedRollout fleet = new SimulatedRollout(3, 20, Audience.nodes(), Step.nodes(1), Step.nodes(2));
+
+    @BeforeEach
+    void listen() {
+        fleet.usualUse = LISTENS;
+    }
+
+    @Test
+    void shouldChooseAVoterThatReadsBeforeFollowersThatDoNot() {
+        fleet.voters.forEach(voter -> fleet.uses.put(voter, READS_BOTH));
+
+        fleet.run(1);
+
+        assertThat(fleet.holders()).singleElement().isIn(fleet.voters);
+    }
+
+    @Test
+    void shouldChooseAReaderOfEachKey() {
+        PeerId first = pod("orders", 0, reads(0b01));
+        PeerId second = pod("billing", 0, reads(0b10));
+
+        fleet.run(1);
+
+        assertThat(fleet.holders()).containsExactlyInAnyOrder(first, second);
+    }
+
+    @Test
+    void shouldSpreadAStepOverTheApplicationsThatRead() {
+        for (int i = 0; i < 20; i++) {
+            pod("orders", i, READS_BOTH);
+            pod("billing", 0, READS_BOTH);
+        }
+
+        fleet.run(70);
+
+        assertThat(fleet.holders()).hasSize(2).contains(PeerId.of("billing-0"));
+    }
+
+    @Test
+    void shouldCountACheckOnlyIfNobodyHasASetting() {
+        PeerId checked = pod("billing", 0, KeyUse.NONE);
+        fleet.withCheck.add(checked);
+        fleet.run(1);
+        assertThat(fleet.holders()).containsExactly(checked);
+
+        fleet.uses.put(fleet.leader(), reads(0b10));
+        fleet.run(600);
+
+        assertThat(fleet.summary())
+                .isEqualTo(
+                        "paused, step 1 of 2 (1 node); too little evidence: only nodes without the candidates read app b");
+    }
+
+    @Test
+    void shouldRememberReadersThatAreGone() {
+        PeerId reader = pod("orders", 0, READS_BOTH);
+        fleet.run(62);
+
+        fleet.stop(reader, MemberState.LEFT);
+        fleet.run(600);
+
+        assertThat(fleet.summary()).startsWith("paused, step 2").endsWith("read app a, app b");
+    }
+
+    @Test
+    void shouldSayWhatAPromotionHasNotShown() {
+        pod(
+                "orders",
+                0,
+                new KeyUse(reads(0b01).read(), reads(0b01).read(), reads(0b01).read()));
+
+        fleet.run(200);
+
+        assertThat(fleet.summary())
+                .startsWith("promoted")
+                .endsWith("; no node is known to read app b; not tried, needs a restart: app a");
+    }
+
+    @Test
+    void shouldTakeANodeOfRelease020ForAListener() {
+        byte[] old = WireWriter.create()
+                .writeByte(1)
+                .writeLong(7)
+                .writeBoolean(true)
+                .writeCount(1)
+                .writeString("r2")
+                .writeBytes(new byte[] {0b11})
+                .writeLong(5)
+                .writeCount(0)
+                .writeString("")
+                .toBytes();
+
+        assertThat(NodeReport.decode(old))
+                .isEqualTo(new NodeReport(
+                        7,
+                        true,
+                        NodeReport.Role.UNKNOWN,
+                        false,
+                        Map.of("r2", new NodeReport.Finding(LISTENS, 5, 0, "", ""))));
+    }
+
+    private PeerId pod(String application, int number, KeyUse use) {
+        PeerId pod = fleet.join(application + "-" + number, Map.of("application", application));
+        fleet.uses.put(pod, use);
+        return pod;
+    }
+}
