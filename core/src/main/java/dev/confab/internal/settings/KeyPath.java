@@ -14,10 +14,10 @@ record KeyPath(String key, List<Integer> starts) {
     /** Of how many parts a name without brackets may consist. */
     static final int NAME_PARTS_MAX = 32;
 
-    /** The parts from the dot or bracket at that index on; none if the first is empty or its bracket stays open. */
+    /** The parts from the dot or bracket at that index on; none if its bracket stays open. */
     static KeyPath of(String key, int from) {
         List<Integer> starts = new ArrayList<>();
-        if (KeyNames.endOfName(key, from) > from + 1) {
+        if (KeyNames.endOfName(key, from) >= 0) {
             for (int at = from; at < key.length(); at = KeyNames.nextName(key, at + 1)) {
                 starts.add(at);
             }

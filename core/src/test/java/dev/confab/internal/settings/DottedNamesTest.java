@@ -37,20 +37,35 @@ final class DottedNamesTest {
     @Test
     void shouldBindTheOnlyReadingThatFits() {
         Network network = bind(
-                "peers.peer0.example.com.url", "a",
-                "peers.peer0.example.com.max-size", "2",
-                "peers.peer0.example.com.tls.trust_store", "s",
-                "peers.peer0.example.com.tags[0]", "t",
-                "peers.10.0.0.1.url", "b",
-                "peers.api.url.example.url", "c",
-                "peers.empty.example", "");
+                "peers.peer0.example.com.url",
+                "a",
+                "peers.peer0.example.com.max-size",
+                "2",
+                "peers.peer0.example.com.tls.trust_store",
+                "s",
+                "peers.peer0.example.com.tags[0]",
+                "t",
+                "peers.10.0.0.1.url",
+                "b",
+                "peers.api.url.example.url",
+                "c",
+                "peers..example.org.url",
+                "d",
+                "peers.empty.example",
+                "");
 
         assertThat(network.peers())
                 .isEqualTo(Map.of(
-                        "peer0.example.com", new Peer("a", 2, Optional.of(new Tls("", "s")), List.of("t")),
-                        "10.0.0.1", Peer.at("b"),
-                        "api.url.example", Peer.at("c"),
-                        "empty.example", Peer.at("")));
+                        "peer0.example.com",
+                        new Peer("a", 2, Optional.of(new Tls("", "s")), List.of("t")),
+                        "10.0.0.1",
+                        Peer.at("b"),
+                        "api.url.example",
+                        Peer.at("c"),
+                        ".example.org",
+                        Peer.at("d"),
+                        "empty.example",
+                        Peer.at("")));
     }
 
     @Test
