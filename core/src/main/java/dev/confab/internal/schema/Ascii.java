@@ -17,12 +17,15 @@ public final class Ascii {
         return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z';
     }
 
+    static char lower(char c) {
+        return c >= 'A' && c <= 'Z' ? (char) (c + 32) : c;
+    }
+
     /** Returns the text with A to Z made small and all else as it is. */
     public static String lower(String text) {
         StringBuilder lower = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            lower.append(c >= 'A' && c <= 'Z' ? (char) (c + 32) : c);
+            lower.append(lower(text.charAt(i)));
         }
         return lower.toString();
     }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 
 /**
  * The rules of a namespace, and which of them cover a key; {@link ValueChecks} applies them. A rule covers its keys in all {@linkplain
@@ -139,9 +138,15 @@ public final class Schema {
     /** The rules that cover that key: those about one key, then the patterns. */
     List<KeyRule> rulesFor(String key, Spellings spellings) {
         String words = Spellings.foldedWords(key);
-        return Stream.concat(byFolded.getOrDefault(Spellings.dotted(words), List.of()).stream(), patterns.stream())
-                .filter(rule -> covers(rule, key, words, spellings))
-                .toList();
+        List<KeyRule> found = new ArrayList<>();
+        for (List<KeyRule> some : List.of(byFolded.getOrDefault(Spellings.dotted(words), List.of()), patterns)) {
+            for (KeyRule rule : some) {
+                if (covers(rule, key, words, spellings)) {
+                    found.add(rule);
+                }
+            }
+        }
+        return found;
     }
 
     /** Whether that rule of this schema covers the key. */
@@ -176,9 +181,9 @@ public final class Schema {
         return byFolded.containsKey(folded) || crossByFolded.containsKey(folded);
     }
 
-    /** The comparisons that name that key in any spelling. */
-    List<CrossRule> comparisonsLike(String key) {
-        return crossByFolded.isEmpty() ? List.of() : crossByFolded.getOrDefault(Spellings.folded(key), List.of());
+    /** The comparisons that name a key of that folded form. */
+    List<CrossRule> comparisonsOf(String folded) {
+        return crossByFolded.getOrDefault(folded, List.of());
     }
 
     private static boolean isLeftToNode(Rule rule) {

@@ -22,7 +22,15 @@ public enum Spellings {
 
     /** As {@link #folded}, with the brackets kept. */
     static String foldedWords(String key) {
-        return Ascii.lower(key).replace("-", "").replace("_", "");
+        char[] folded = new char[key.length()];
+        int length = 0;
+        for (int i = 0; i < key.length(); i++) {
+            char c = key.charAt(i);
+            if (c != '-' && c != '_') {
+                folded[length++] = Ascii.lower(c);
+            }
+        }
+        return new String(folded, 0, length);
     }
 
     static String dotted(String key) {

@@ -8,6 +8,7 @@ import dev.confab.schema.Violations;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,17 +51,18 @@ public final class ValueChecks {
 
     /** Adds what a change of these keys breaks, in their order. */
     public void checkChanged(Collection<String> keys) {
+        Map<String, String> named = new LinkedHashMap<>();
         for (String key : keys) {
             String folded = Spellings.folded(key);
             if (schema.names(folded)) {
+                named.put(key, folded);
                 changedByFolded.computeIfAbsent(folded, any -> new TreeSet<>()).add(key);
             }
         }
+        keys.forEach(key -> schema.rulesFor(key, spellings).forEach(rule -> check(rule, key)));
         Set<CrossRule> comparisons = new LinkedHashSet<>();
-        for (String key : keys) {
-            schema.rulesFor(key, spellings).forEach(rule -> check(rule, key));
-            schema.comparisonsLike(key).forEach(rule -> addComparisons(rule, key, comparisons));
-        }
+        named.forEach(
+                (key, folded) -> schema.comparisonsOf(folded).forEach(rule -> addComparisons(rule, key, comparisons)));
         comparisons.forEach(this::compare);
     }
 
