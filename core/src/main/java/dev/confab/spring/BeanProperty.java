@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -21,17 +23,18 @@ final class BeanProperty {
 
     private final String name;
     private final @Nullable Method getter;
-    private final @Nullable Method setter;
+    private final List<Method> setters; // first the one that Boot prefers
     private final @Nullable Field field;
 
     private BeanProperty(Class<?> type, String name, List<Method> getters, List<Method> setters) {
         this.name = name;
         this.getter = getters.isEmpty() ? null : getters.get(0);
-        this.setter = setters.stream()
-                .filter(candidate -> takesWhatIsRead(candidate, getter))
-                .findFirst()
-                .orElse(setters.isEmpty() ? null : setters.get(0));
-        this.field = ReflectionUtils.findField(type, name);
+        Class<?> read = getter == null ? null : getter.getReturnType();
+        this.setters = setters.stream()
+                .sorted(Comparator.comparing(setter -> setter.getParameterTypes()[0] != read))
+                .toList();
+        Field named = ReflectionUtils.findField(type, name);
+        this.field = named != null && named.trySetAccessible() ? named : null;
     }
 
     /** The properties of that class, sorted by name. */
@@ -50,34 +53,66 @@ final class BeanProperty {
                 .toList();
     }
 
-    /** The name in configuration, which {@link Name} may set. */
+    /** The name in configuration, as in {@code max-size}, which {@link Name} may set. */
     String name() {
         Name given = field == null ? null : field.getAnnotation(Name.class);
-        return given == null ? name : given.value();
+        return given == null ? DataObjectPropertyName.toDashedForm(name) : given.value();
+    }
+
+    /** The field of the same name. */
+    @Nullable
+    Field field() {
+        return field;
     }
 
     boolean isSettable() {
-        return setter != null;
+        return !setters.isEmpty();
     }
 
-    /** What the bean has; from the field if there is no getter that returns what the setter takes. */
+    /** Whether a getter or a field has the type that the setter takes. */
+    boolean isReadable() {
+        return hasGetter() || hasField();
+    }
+
+    /** What the getter returns, or else the field has. Null if the property is not readable. */
     @Nullable
     Object read(Object bean) {
-        if (getter != null && (setter == null || takesWhatIsRead(setter, getter))) {
-            ReflectionUtils.makeAccessible(getter);
-            return ReflectionUtils.invokeMethod(getter, bean);
-        }
-        if (field == null) {
-            throw new IllegalStateException("it has no getter that returns what its setter takes");
-        }
-        ReflectionUtils.makeAccessible(field);
-        return ReflectionUtils.getField(field, bean);
+        return hasGetter() ? invoke(Objects.requireNonNull(getter), bean) : readField(bean);
+    }
+
+    /** What the field has, or else the getter returns: a getter may add to a value, or return another one in place of none. */
+    @Nullable
+    Object readStored(Object bean) {
+        return hasField() ? readField(bean) : read(bean);
     }
 
     void write(Object bean, @Nullable Object value) {
-        Method method = Objects.requireNonNull(setter, "setter");
+        Method setter = setters.stream()
+                .filter(candidate -> ClassUtils.isAssignableValue(candidate.getParameterTypes()[0], value))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("it has no setter for the value"));
+        invoke(setter, bean, new Object[] {value});
+    }
+
+    private boolean hasGetter() {
+        return getter != null && isTaken(getter.getReturnType());
+    }
+
+    private boolean hasField() {
+        return field != null && isTaken(field.getType());
+    }
+
+    private boolean isTaken(Class<?> type) {
+        return setters.isEmpty() || ClassUtils.isAssignable(setters.get(0).getParameterTypes()[0], type);
+    }
+
+    private @Nullable Object readField(Object bean) {
+        return hasField() ? ReflectionUtils.getField(Objects.requireNonNull(field), bean) : null;
+    }
+
+    private static @Nullable Object invoke(Method method, Object bean, @Nullable Object... arguments) {
         ReflectionUtils.makeAccessible(method);
-        ReflectionUtils.invokeMethod(method, bean, value);
+        return ReflectionUtils.invokeMethod(method, bean, arguments);
     }
 
     private static boolean isCandidate(Method method) {
@@ -101,9 +136,5 @@ final class BeanProperty {
                         .add(method);
             }
         }
-    }
-
-    private static boolean takesWhatIsRead(Method setter, @Nullable Method getter) {
-        return getter != null && ClassUtils.isAssignable(setter.getParameterTypes()[0], getter.getReturnType());
     }
 }

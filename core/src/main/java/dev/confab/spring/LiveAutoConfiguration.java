@@ -2,10 +2,12 @@ package dev.confab.spring;
 
 import dev.confab.Confab;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Role;
 
 /** Brings changed properties to the beans of an application that has a node. {@link Live} can be injected without one too. */
 @AutoConfiguration
@@ -15,6 +17,13 @@ class LiveAutoConfiguration {
     static LiveInstances confabLiveInstances(
             ConfigurableApplicationContext context, ObjectProvider<PropertyChanges> changes) {
         return new LiveInstances(context, changes.getIfAvailable(NoChanges::new));
+    }
+
+    @Bean
+    @ConditionalOnBean(Confab.class)
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static BindingRecorder confabBindingRecorder() {
+        return new BindingRecorder();
     }
 
     @Bean

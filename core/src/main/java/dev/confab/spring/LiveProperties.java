@@ -1,13 +1,17 @@
 package dev.confab.spring;
 
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.MutablePropertySources;
 
 /** The newest valid instance of a {@code @ConfigurationProperties} type. Thread-safe. */
 final class LiveProperties implements Live<Object>, Updatable {
 
     private final PropertiesDefinition definition;
     private volatile @Nullable Object present;
+    private BoundValue bound = BoundValue.NONE;
+    private @Nullable ChangedProperties missed; // what it could not take until now
 
     LiveProperties(PropertiesDefinition definition) {
         this.definition = definition;
@@ -21,7 +25,7 @@ final class LiveProperties implements Live<Object>, Updatable {
     /** Binds the first instance, if there is none yet. @throws RuntimeException if a property is missing or invalid */
     synchronized void start() {
         if (present == null) {
-            present = definition.bind();
+            bind(ChangedProperties.of(Set.of(), new MutablePropertySources()));
         }
     }
 
@@ -32,8 +36,15 @@ final class LiveProperties implements Live<Object>, Updatable {
 
     @Override
     public synchronized boolean update(ChangedProperties changed) {
-        present = definition.bind();
+        missed = missed == null ? changed : changed.and(missed);
+        bind(missed);
+        missed = null;
         return true;
+    }
+
+    private void bind(ChangedProperties changed) {
+        bound = new TrialBinding(definition, bound, changed, null).run();
+        present = bound.value;
     }
 
     @Override

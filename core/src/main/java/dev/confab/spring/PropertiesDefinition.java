@@ -74,27 +74,34 @@ record PropertiesDefinition(
                 false);
     }
 
+    /** Returns an instance with its defaults, or null if its constructor binds it. Runs code of the application. */
+    @Nullable
+    Object instantiate() {
+        if (isConstructorBound) {
+            return null;
+        }
+        AutowireCapableBeanFactory beans = context.getBeanFactory();
+        Object blank = Stream.of(type.getDeclaredConstructors()).anyMatch(each -> each.getParameterCount() == 0)
+                ? BeanUtils.instantiateClass(type)
+                : beans.autowire(type, AutowireCapableBeanFactory.AUTOWIRE_CONSTRUCTOR, false);
+        beans.autowireBean(blank); // it may validate itself with the help of other beans
+        return blank;
+    }
+
     /**
-     * Returns a new instance, bound, converted and validated by Spring Boot as at the start. Runs code of the application.
+     * Returns an instance that Spring Boot has bound, converted and validated as at the start. Runs code of the application.
      *
+     * @param blank from {@link #instantiate}
      * @throws RuntimeException if a property is missing or invalid
      */
-    Object bind() {
+    Object bind(@Nullable Object blank) {
         AutowireCapableBeanFactory beans = context.getBeanFactory();
-        if (isConstructorBound) {
+        if (blank == null) {
             return ConstructorBound.from(beans, beanName, type);
         }
         BeanPostProcessor binder =
                 beans.getBean(ConfigurationPropertiesBindingPostProcessor.BEAN_NAME, BeanPostProcessor.class);
-        Object fresh = instantiate(beans);
-        beans.autowireBean(fresh); // it may validate itself with the help of other beans
-        return Objects.requireNonNull(binder.postProcessBeforeInitialization(fresh, beanName));
-    }
-
-    private Object instantiate(AutowireCapableBeanFactory beans) {
-        return Stream.of(type.getDeclaredConstructors()).anyMatch(constructor -> constructor.getParameterCount() == 0)
-                ? BeanUtils.instantiateClass(type)
-                : beans.autowire(type, AutowireCapableBeanFactory.AUTOWIRE_CONSTRUCTOR, false);
+        return Objects.requireNonNull(binder.postProcessBeforeInitialization(blank, beanName));
     }
 
     private static boolean isMadeByMethod(ConfigurableApplicationContext context, String beanName) {

@@ -19,7 +19,13 @@ import org.springframework.context.annotation.Import;
 /** The application in which live values are tested. One context serves all its tests; they get its beans as {@code @Autowired}. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
-@Import({LivePropertiesTest.Beans.class, LiveTest.Beans.class, ValueTest.Beans.class, ContextBeansTest.Beans.class})
+@Import({
+    LivePropertiesTest.Beans.class,
+    LiveTest.Beans.class,
+    SetterCallsTest.Beans.class,
+    ValueTest.Beans.class,
+    ContextBeansTest.Beans.class
+})
 class LiveApplication {
 
     static final class Extension implements TestInstancePostProcessor {

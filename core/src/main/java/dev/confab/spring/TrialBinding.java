@@ -1,0 +1,158 @@
+package dev.confab.spring;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Binds and validates a new instance with the present properties. Setters may reach beyond that instance: to static fields, or to a default
+ * object that all instances share. So a trial that fails is undone. Used once, on one thread.
+ */
+final class TrialBinding {
+
+    private static final ThreadLocal<TrialBinding> STARTING = new ThreadLocal<>();
+
+    private final PropertiesDefinition definition;
+    private final BoundValue previous;
+    private final ChangedProperties changed;
+    private final @Nullable Object bean;
+    private final Deque<ObjectState> undo = new ArrayDeque<>();
+    private final Set<Class<?>> remembered = new HashSet<>();
+    private BoundValue bound;
+
+    /**
+     * @param previous the last binding that was taken
+     * @param changed all that changed since then
+     * @param bean the instance that stays in use; null if the new one takes the place of the previous one
+     */
+    TrialBinding(
+            PropertiesDefinition definition, BoundValue previous, ChangedProperties changed, @Nullable Object bean) {
+        this.definition = definition;
+        this.previous = previous;
+        this.changed = changed;
+        this.bean = bean;
+        this.bound = new BoundValue(definition.prefix());
+    }
+
+    /** Returns the trial that this thread is about to bind, once: beans that are made on the way are no part of it. */
+    static @Nullable TrialBinding claim() {
+        TrialBinding trial = STARTING.get();
+        STARTING.remove();
+        return trial;
+    }
+
+    /**
+     * Returns the binding, whose value is the new instance. Runs code of the application.
+     *
+     * @throws RuntimeException if a property is missing or invalid
+     */
+    BoundValue run() {
+        ObjectState statics = ObjectState.ofStatics(definition.type());
+        remember(statics);
+        Map<BeanProperty, Object> arguments = presentArguments();
+        Object blank = null;
+        try {
+            blank = definition.instantiate();
+            unregister(blank, statics);
+            new SharedDefaults(definition.context().getEnvironment(), changed, this).resetRemoved(previous, blank);
+            STARTING.set(this);
+            Object fresh = definition.bind(blank);
+            bound.value = fresh;
+            unregister(fresh, statics);
+            return bound;
+        } catch (RuntimeException | Error e) {
+            undo(blank, arguments);
+            throw e;
+        } finally {
+            STARTING.remove();
+        }
+    }
+
+    /**
+     * Binds an instance of a bean that is not made yet, and leaves nothing of it behind.
+     *
+     * @throws RuntimeException if a property is missing or invalid
+     */
+    static void check(PropertiesDefinition definition, ChangedProperties changed) {
+        TrialBinding trial = new TrialBinding(definition, BoundValue.NONE, changed, null);
+        trial.run();
+        trial.undo(null, Map.of());
+    }
+
+    /** The binder begins with that root. Returns the root of the previous binding. */
+    BoundValue begin(BoundValue root) {
+        bound = root;
+        return previous;
+    }
+
+    /** Whether the property has the same text as before, with placeholders that refer to nothing that changed. */
+    boolean isUnchanged(BoundValue now, BoundValue before) {
+        return now.hasPlaceholder()
+                && Objects.equals(now.text, before.text)
+                && !changed.isMentionedIn(String.valueOf(now.text));
+    }
+
+    /** To be called before that state is changed. */
+    void remember(ObjectState state) {
+        undo.push(state);
+    }
+
+    /** To be called before a setter of that class is. */
+    void rememberStatics(Class<?> type) {
+        if (remembered.add(type)) {
+            remember(ObjectState.ofStatics(type));
+        }
+    }
+
+    /** For each setter whose property changed, the argument that gives it the value that the bean has now. */
+    private Map<BeanProperty, Object> presentArguments() {
+        Map<BeanProperty, Object> arguments = new HashMap<>();
+        for (BeanProperty property : BeanProperty.of(definition.type())) {
+            BoundValue before = previous.child(property.name());
+            if (before.isBound()) {
+                arguments.put(property, before.value);
+            } else if (bean != null
+                    && property.isSettable()
+                    && changed.isTouched(definition.prefix().append(ChangedProperties.nameOf(property.name())))) {
+                attempt(() -> arguments.put(property, property.readStored(bean)));
+            }
+        }
+        return arguments;
+    }
+
+    /** A setter that passed its value on, to another class or bean, is called again with the old one. */
+    private void undo(@Nullable Object blank, Map<BeanProperty, Object> arguments) {
+        arguments.forEach((property, argument) -> {
+            BoundValue tried = bound.child(property.name());
+            if (blank != null && tried.text != null && tried.differsFrom(previous.child(property.name()))) {
+                attempt(() -> property.write(blank, argument));
+            }
+        });
+        undo.forEach(state -> attempt(state::restore));
+    }
+
+    private static void attempt(Runnable action) {
+        try {
+            action.run();
+        } catch (RuntimeException e) {
+            // The failure of the trial is the one to report, and the rest has to be undone all the same.
+        }
+    }
+
+    /** Takes back {@code INSTANCE = this}, unless the new instance replaces the one that was there. */
+    @SuppressWarnings("ReferenceEquality")
+    private void unregister(@Nullable Object fresh, ObjectState statics) {
+        statics.restore(null, field -> {
+            Object before = Objects.requireNonNull(statics.get(field)).reference();
+            return fresh != null
+                    && ReflectionUtils.getField(field, null) == fresh
+                    && (bean != null || (before != null && before != previous.value));
+        });
+    }
+}
