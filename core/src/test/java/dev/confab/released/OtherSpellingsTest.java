@@ -2,6 +2,7 @@ package dev.confab.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
 import dev.confab.ConfigMap;
@@ -16,6 +17,7 @@ import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
 import dev.confab.schema.Rule;
 import dev.confab.schema.Violation;
+import dev.confab.settings.Subject;
 import dev.confab.source.FileSource;
 import dev.confab.source.FileSourceOptions;
 import dev.confab.testing.TestCluster;
@@ -69,6 +71,25 @@ final class OtherSpellingsTest {
             assertRefused("pool.maxSize", rollout.promote());
 
             rollout.abort().join();
+        }
+
+        @Test
+        void shouldPauseARolloutInsteadOfPromotingWhatBreaksALaterRule() {
+            String id = confab.rollout()
+                    .put(map.name(), "pool.maxSize", "5000")
+                    .to(Audience.requests())
+                    .steps(Step.percent(100))
+                    .observe(Duration.ofMillis(1))
+                    .start()
+                    .join();
+            schema.set(MAX_SIZE).join();
+
+            map.setting("pool.maxSize", Integer.class, 1).get(Subject.of(1));
+
+            await().atMost(TestCluster.PATIENCE)
+                    .until(() -> confab.rollout(id).status().phase() != RolloutPhase.RUNNING);
+            assertThat(confab.rollout(id).status().note())
+                    .isEqualTo("it cannot be promoted: pool.maxSize breaks a rule of the schema");
         }
     }
 

@@ -26,7 +26,6 @@ record NodeReport(long start, boolean canVote, Role role, boolean hasCheck, Map<
     private static final int FORMAT = 1;
     private static final int TEXT_BYTES_MAX = 4 * Trial.FAULT_CHARS_MAX;
 
-    /** Sent as its ordinal. */
     enum Role {
         /** Release 0.2.0 does not say. */
         UNKNOWN,
@@ -70,7 +69,9 @@ record NodeReport(long start, boolean canVote, Role role, boolean hasCheck, Map<
                 .writeCount(finding.servedStep)
                 .writeString(finding.fault));
 
-        writer.writeCount(role.ordinal()).writeBoolean(hasCheck);
+        writer.writeBoolean(role == Role.VOTER)
+                .writeBoolean(role == Role.LEADER)
+                .writeBoolean(hasCheck);
         byRollout.forEach((id, finding) -> writer.writeBytes(finding.keys.read().toByteArray())
                 .writeBytes(finding.keys.needingRestart().toByteArray())
                 .writeString(finding.delay));
@@ -89,7 +90,8 @@ record NodeReport(long start, boolean canVote, Role role, boolean hasCheck, Map<
                 return new NodeReport(start, canVote, Role.UNKNOWN, false, findings);
             }
 
-            Role role = Role.values()[reader.readCount(Role.values().length - 1)];
+            Role unlessLeader = reader.readBoolean() ? Role.VOTER : Role.FOLLOWER;
+            Role role = reader.readBoolean() ? Role.LEADER : unlessLeader;
             boolean hasCheck = reader.readBoolean();
             findings.replaceAll((id, first) -> readSecondPart(reader, first));
             return new NodeReport(start, canVote, role, hasCheck, findings);

@@ -14,6 +14,8 @@ import dev.confab.internal.raft.Voters;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
+import dev.confab.internal.state.DryRunEvaluation;
+import dev.confab.internal.state.NameRules;
 import dev.confab.internal.state.Request;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
@@ -25,6 +27,7 @@ import dev.confab.internal.voters.VoterProtocol;
 import dev.confab.internal.write.BatchFactory;
 import dev.confab.model.Outcome;
 import dev.confab.model.RequestId;
+import dev.confab.schema.Violations;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -157,7 +160,7 @@ public final class RolloutDriver implements Steppable {
                 .toList();
         Stream<CompletableFuture<Void>> controls = commands.stream()
                 .filter(Command.ControlRollout.class::isInstance)
-                .map(command -> propose(own, term, command));
+                .map(command -> propose(own, term, checked((Command.ControlRollout) command)));
         Stream<CompletableFuture<Void>> admission = commands.stream()
                 .filter(Command.AdmitNodes.class::isInstance)
                 .limit(1)
@@ -167,6 +170,31 @@ public final class RolloutDriver implements Steppable {
                                 ? propose(own, term, command)
                                 : CompletableFuture.completedFuture(null)));
         return CompletableFuture.allOf(Stream.concat(controls, admission).toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Rules come to cover candidates in other spellings without aborting their rollout: before rules 4, and by the upgrade to them. */
+    private Command checked(Command.ControlRollout control) {
+        if (control.action() != RolloutAction.ADVANCE) {
+            return control;
+        }
+        DryRunEvaluation promotion = DryRunEvaluation.of(context.replica().state(), cause(), control);
+        Violations found = new Violations();
+        promotion.addUnseenViolations(control, found);
+        if (promotion.decision() instanceof Decision.Invalid invalid) {
+            invalid.violations().forEach(found::add);
+        }
+        return found.isEmpty()
+                ? control
+                : pause(control, NameRules.abbreviated(found.listed().get(0).key()) + " breaks a rule of the schema");
+    }
+
+    private static Command pause(Command.ControlRollout advance, String why) {
+        return new Command.ControlRollout(
+                advance.id(), RolloutAction.PAUSE, advance.seenRevision(), "it cannot be promoted: " + why);
+    }
+
+    private Cause cause() {
+        return new Cause(self().name(), self().name(), "");
     }
 
     private VoterRisk risk(Ledger own) {
@@ -185,12 +213,8 @@ public final class RolloutDriver implements Steppable {
             return CompletableFuture.completedFuture(null);
         }
         Head head = context.replica().state().head();
-        Request request = new Request(
-                new RequestId(random.nextLong(), 1),
-                head.epoch(),
-                head.revision(),
-                new Cause(self().name(), self().name(), ""),
-                command);
+        Request request =
+                new Request(new RequestId(random.nextLong(), 1), head.epoch(), head.revision(), cause(), command);
         CompletableFuture<Void> done = own.propose(BatchFactory.of(request))
                 .thenComposeAsync(
                         answers -> onDecided(own, term, command, answers.get(0).decision()),
@@ -206,11 +230,10 @@ public final class RolloutDriver implements Steppable {
     private CompletableFuture<Void> onDecided(Ledger own, long term, Command command, Decision decision) {
         if (command instanceof Command.ControlRollout control) {
             if (decision instanceof Decision.Refused refused && control.action() == RolloutAction.ADVANCE) {
-                String note = "it cannot be promoted: " + refused.toException().getMessage();
                 return propose(
                         own,
                         term,
-                        new Command.ControlRollout(control.id(), RolloutAction.PAUSE, control.seenRevision(), note));
+                        pause(control, String.valueOf(refused.toException().getMessage())));
             } else if (decision instanceof Decision.Decided decided && decided.outcome() instanceof Outcome.Committed) {
                 logDecision(control);
             }

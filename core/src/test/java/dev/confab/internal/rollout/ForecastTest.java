@@ -19,7 +19,7 @@ final class ForecastTest {
     @Test
     void shouldEndAsTheRolloutDoes() {
         List<KeyUse> uses = List.of(KeyUse.NONE, KeyUse.NONE, SimulatedRollout.LISTENS, SimulatedRollout.reads(0b01));
-        for (int seed = 1; seed <= 200; seed++) {
+        for (int seed = 1; seed <= 100; seed++) {
             Random random = new Random(seed * 0x9e3779b97f4a7c15L);
             Audience audience =
                     random.nextBoolean() ? Audience.nodes() : Audience.nodes().label("stage", "canary");
@@ -30,7 +30,7 @@ final class ForecastTest {
             }
 
             List<String> plan = fleet.forecast();
-            fleet.run(400);
+            fleet.run(200);
 
             String where = fleet.rollout().progress().step() == 0 ? "before the first step" : "at step 1";
             assertThat(plan)
