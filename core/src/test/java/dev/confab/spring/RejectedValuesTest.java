@@ -3,12 +3,15 @@ package dev.confab.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.testing.LogCapture;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
 
 @ExtendWith(ShopApplication.Extension.class)
 final class RejectedValuesTest {
@@ -18,6 +21,9 @@ final class RejectedValuesTest {
 
     @Autowired
     private ShopApplication.Mailer mailer;
+
+    @Autowired
+    private ConfigurableEnvironment environment;
 
     @AfterEach
     void end() {
@@ -63,6 +69,24 @@ final class RejectedValuesTest {
 
         assertThat(mailer.retries).isEqualTo(4);
         assertThat(operator.adoption(revision).isReached()).isTrue();
+    }
+
+    @Test
+    void shouldRejectAChangeThatCannotBeBroughtToTheBeansAndBringItWithTheNext() {
+        environment.getPropertySources().addLast(new MapPropertySource("broken", Map.of()) {
+            @Override
+            public String[] getPropertyNames() {
+                throw new NoClassDefFoundError();
+            }
+        });
+        long revision = operator.become("mail.retries", "4");
+        environment.getPropertySources().remove("broken");
+        assertThat(operator.adoption(revision).rejecting()).hasSize(1);
+
+        operator.become("mail.retries", "4", "other", "1");
+
+        assertThat(mailer.retries).isEqualTo(4);
+        assertThat(operator.rejectedKeys()).isEmpty();
     }
 
     @Test
