@@ -92,14 +92,15 @@ final class ApplicationBeans implements BeanContainer {
     /** See {@link PropertyChanges#onUpdate}. What depends on the future has run before the update counts as over. */
     @SuppressWarnings("FutureReturnValueIgnored")
     void onUpdate(CompletableFuture<Boolean> isTaken) {
-        updates.add(isTaken);
+        Object update = new Object();
+        updates.add(update);
         SerialExecutor.Timer timer = node.later(UPDATE_MAX, () -> {
             isTaken.completeExceptionally(new TimeoutException());
-            updates.remove(isTaken);
+            updates.remove(update);
         });
         isTaken.thenRun(() -> {
             timer.cancel();
-            updates.remove(isTaken);
+            updates.remove(update);
         });
     }
 

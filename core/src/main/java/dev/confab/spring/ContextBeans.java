@@ -164,7 +164,7 @@ final class ContextBeans {
     }
 
     private void findBeans() {
-        for (String name : known.keySet()) {
+        for (String name : List.copyOf(known.keySet())) {
             if (!beans.containsBeanDefinition(name)) {
                 close(known.remove(name));
                 reads.forget(name);

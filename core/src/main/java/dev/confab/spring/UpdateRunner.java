@@ -164,9 +164,9 @@ final class UpdateRunner {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private synchronized boolean onLate(CompletableFuture<Void> returned) {
-        if (Stream.of(running, waiting)
-                .anyMatch(open -> open != null && open.returned().equals(returned))) {
+        if (Stream.of(running, waiting).anyMatch(open -> open != null && open.returned() == returned)) {
             isLate = true;
             reportLate();
         }
