@@ -172,7 +172,8 @@ final class BeanRolloutTest {
             assertThat(answers).containsExactly("not ready, it waits for: the start of its application", "ready");
             assertThat(leader.pendingRestarts().join().keys())
                     .containsExactly(new PendingRestarts.Key("mailer", NAMESPACE, "limits.soft", "Limits (limits)"));
-            assertThat(get("/")).contains("NO PROBLEMS", "mail limits.soft for Limits (limits)");
+            await().untilAsserted(
+                            () -> assertThat(get("/")).contains("NO PROBLEMS", "mail limits.soft for Limits (limits)"));
             assertThat(leader.usage(NAMESPACE).join().readers()).containsEntry("limits.soft", List.of("post"));
         }
     }
