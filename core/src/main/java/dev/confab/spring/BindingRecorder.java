@@ -26,7 +26,7 @@ final class BindingRecorder implements ConfigurationPropertiesBindHandlerAdvisor
     @SuppressWarnings("ReferenceEquality") // equal beans are not the same bean
     synchronized BoundValue of(Object bean) {
         return beans.getOrDefault(bean.getClass(), new ArrayDeque<>()).stream()
-                .filter(bound -> bound.value == bean)
+                .filter(bound -> bound.value == bean || (bound.before != null && bound.before.isOf(bean)))
                 .findFirst()
                 .orElse(BoundValue.NONE);
     }

@@ -33,6 +33,10 @@ record PropertyCopier(
 
     /** Copies the properties of a bean. Afterwards the new binding describes what the live one has. */
     void copy(Change<Object> bean) {
+        if (Values.isContainer(bean.live())) { // a properties class may be a map itself
+            Values.replaceContents(bean.live(), merge(bean));
+            return;
+        }
         List<BeanProperty> properties = BeanProperty.of(bean.fresh().getClass());
         FieldCopier fields = new FieldCopier(bean, properties);
         List<BeanProperty> refused = new ArrayList<>();

@@ -43,6 +43,7 @@ import org.springframework.validation.Validator;
     Zoo.Guarded.class,
     Zoo.Statics.class,
     Zoo.Sharing.class,
+    Zoo.Routes.class,
     Zoo.Fixed.class
 })
 @Import({Zoo.Holder.class, Zoo.Injected.class, Zoo.Source.class, Zoo.Computed.class, Zoo.Constructed.class})
@@ -569,6 +570,10 @@ class Zoo {
             return show(pool, tags, weight);
         }
     }
+
+    @ConfigurationProperties("routes")
+    @SuppressWarnings("serial")
+    static class Routes extends LinkedHashMap<String, String> {}
 
     @ConfigurationProperties("record")
     record Recorded(String name, Duration timeout, List<String> hosts, Map<String, String> tags, Range range) {}

@@ -20,15 +20,26 @@ final class ZooKeys {
 
     /** The beans, by how their keys begin. */
     static final Map<String, Class<?>> BEANS = Map.of(
-            "plain", Plain.class,
-            "converting", Converting.class,
-            "containers", Containers.class,
-            "guarded", Guarded.class,
-            "statics", Statics.class,
-            "sharing", Sharing.class,
-            "record", Holder.class,
-            "computed", Zoo.Computed.class,
-            "injected", Injected.class);
+            "plain",
+            Plain.class,
+            "converting",
+            Converting.class,
+            "containers",
+            Containers.class,
+            "guarded",
+            Guarded.class,
+            "statics",
+            Statics.class,
+            "sharing",
+            Sharing.class,
+            "record",
+            Holder.class,
+            "routes",
+            Zoo.Routes.class,
+            "computed",
+            Zoo.Computed.class,
+            "injected",
+            Injected.class);
 
     /** Those that take their values only at a start. */
     static final Map<String, Class<?>> FIXED_BEANS =
@@ -58,7 +69,7 @@ final class ZooKeys {
         add(() -> oneOf("p", "q", "${base.name:none}"), null, "computed.name", "fixed.hosts[]");
         add(this::text, null, "plain.proxy", "plain.class", "plain.range.name", "converting.path", "converting.filter");
         add(this::text, null, "converting.headers.*", "containers.ranges.*.name", "containers.tree.*.*");
-        add(this::text, null, "record.name", "record.range.name", "injected.name");
+        add(this::text, null, "routes.*", "record.name", "record.range.name", "injected.name");
         add(this::text, null, "containers.zones[]", "containers.names[]", "containers.groups.*[]");
         for (String bean : List.of("converting", "containers", "guarded", "statics", "record")) {
             add(this::text, null, bean + ".hosts[]");
