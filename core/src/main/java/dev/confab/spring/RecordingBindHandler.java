@@ -70,14 +70,14 @@ final class RecordingBindHandler extends AbstractBindHandler {
         if (step == null || trial == null || !trial.isUnchanged(step.bound(), step.previous())) {
             return value;
         }
-        if (!(value instanceof Collection)) {
+        if (!(value instanceof Collection<?> elements)) {
             return step.previous().value;
         }
         ObjectState existing = step.bound().before;
         if (existing != null && value.equals(existing.owner())) { // without a setter, that one counts
             Values.replaceContents(existing.owner(), step.previous().elements);
         }
-        return Values.collectionLike((Collection<?>) value, step.previous().elements);
+        return Values.collectionLike(elements, step.previous().elements);
     }
 
     @Override

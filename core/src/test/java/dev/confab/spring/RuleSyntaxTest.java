@@ -105,7 +105,7 @@ final class RuleSyntaxTest {
                 ValueKind.URI, List.of(URI.class));
         String[] parts = ("0|1|07|9000000|.|.5|-|+| |\t|\n|e|E2|ns|\u00b5s|ms|s|m|h|d|P|pt|T|D|H|S|b|kB|MiB|TB|gib"
                         + "|true|FALSE|http://|a:|/|?|#|%20|@|[|]|:")
-                .split("\\|");
+                .split("\\|", -1);
         Random random = new Random(1);
         try (ConfigurableApplicationContext context = Application.inMemory(Beans.class)) {
             TypeConverter converter = context.getBeanFactory().getTypeConverter();

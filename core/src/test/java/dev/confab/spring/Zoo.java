@@ -514,6 +514,7 @@ class Zoo {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality")
         public String toString() {
             return show(maxSize, millis, hosts, tags, spare, instance == this);
         }
