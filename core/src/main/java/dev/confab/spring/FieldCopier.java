@@ -110,6 +110,9 @@ final class FieldCopier {
             return false;
         }
         Object wanted = wanted(field);
+        if (wanted != ReflectionUtils.getField(field, bean.fresh()) && Values.haveSameObjects(present, wanted)) {
+            return false; // the setter has stored the merged contents, in an order of its own
+        }
         boolean isUnknown = isDropped && wanted != null && wanted != present && !Values.isComparable(wanted);
         if (!isUnknown && !Values.differ(present, wanted)) {
             return false;

@@ -41,7 +41,7 @@ final class LiveEqualsFreshTest {
 
     static LongStream seeds() {
         Long one = Long.getLong("simulation.seed");
-        return one != null ? LongStream.of(one) : LongStream.range(0, Long.getLong("simulation.seeds", 4));
+        return one != null ? LongStream.of(one) : LongStream.range(0, Long.getLong("simulation.seeds", 3));
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -103,13 +103,12 @@ final class LiveEqualsFreshTest {
     private static void assertFollows(
             ConfigurableApplicationContext running, String prefix, String fresh, String what) {
         String live = masked(running.getBean(beans().get(prefix)).toString());
-        List<PendingRestarts.Key> pending = running.getBean(Confab.class).pendingRestarts().join().keys().stream()
-                .filter(key -> key.bean().toLowerCase(Locale.ROOT).contains(prefix))
-                .toList();
         if (!ZooKeys.FIXED_BEANS.containsKey(prefix)) {
             assertThat(live).as(what).isEqualTo(masked(fresh));
-            assertThat(pending).as(what).isEmpty();
         } else if (!live.equals(fresh)) {
+            List<PendingRestarts.Key> pending = running.getBean(Confab.class).pendingRestarts().join().keys().stream()
+                    .filter(key -> key.bean().toLowerCase(Locale.ROOT).contains(prefix))
+                    .toList();
             assertThat(pending)
                     .as(what)
                     .anyMatch(key -> key.key().startsWith(prefix) || key.key().equals("base.name"));

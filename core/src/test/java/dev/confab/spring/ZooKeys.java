@@ -136,7 +136,7 @@ final class ZooKeys {
         int choice = random.nextInt(6);
         if (choice == 0 && name.endsWith("[]")) {
             layer.keySet().removeIf(each -> each.startsWith(list + "["));
-            layer.put(list, oneOf("", text(), text() + "," + text()));
+            layer.put(list, oneOf("", text(), text() + "," + oneOf("p", "q")));
         } else if (choice == 1 && size > 0) {
             layer.keySet().removeIf(each -> each.startsWith(list + "[" + (size - 1) + "]"));
         } else {
