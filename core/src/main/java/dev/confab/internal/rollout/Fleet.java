@@ -4,9 +4,11 @@ import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.state.rollout.RolloutRecord;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -17,15 +19,17 @@ import org.jspecify.annotations.Nullable;
 final class Fleet {
 
     /** How long the place of a holder that has left is kept for its restart. */
-    static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long RESTART_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** The same for a running node that left soon after it took the candidates. Another holder shows sooner whether they were the reason. */
     private static final long SUSPECT_RESTART_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final SortedMap<PeerId, NodeRun> runs = new TreeMap<>(); // the latest of each node
+    private final Map<String, NodeRun> lastNewNameByApplication = new HashMap<>();
     private final Departures departures;
     private RolloutRecord rollout;
     private boolean hasLooked;
+    private boolean isLeading;
     private long nowNanos;
     private long changedNanos;
 
@@ -34,14 +38,16 @@ final class Fleet {
         this.departures = new Departures(rollout.plan().observation());
     }
 
-    /** @param left the nodes that said goodbye since the last call; they may be back already */
-    void see(RolloutRecord latest, Map<PeerId, Member> nodes, Set<PeerId> left, long atNanos) {
+    void see(RolloutRecord latest, Round round) {
         rollout = latest;
-        nowNanos = atNanos;
-        runs.keySet().removeIf(node -> !isInAudience(nodes.get(node)));
-        nodes.values().stream().filter(this::isInAudience).forEach(node -> see(node, left.contains(node.id())));
+        nowNanos = round.nowNanos();
+        isLeading = round.ledTerm() > 0;
+        runs.keySet().removeIf(node -> !isInAudience(round.nodes().get(node)));
+        round.nodes().values().stream()
+                .filter(this::isInAudience)
+                .forEach(node -> see(node, round.left().contains(node.id())));
         hasLooked = true;
-        departures.clear(holders(), nowNanos);
+        departures.onRound(holders(), nowNanos);
     }
 
     private boolean isInAudience(@Nullable Member node) {
@@ -64,36 +70,49 @@ final class Fleet {
     /** A node that is first seen when it has left had a run too short for a round. One that is first seen dead died earlier. */
     private NodeRun begin(Member node) {
         boolean isPast = node.state() == MemberState.DEAD || (!hasLooked && node.state() == MemberState.LEFT);
-        NodeRun run = new NodeRun(node, hasLooked, !isPast && NodeAudience.includes(rollout, node), nowNanos);
+        NodeRun run = new NodeRun(node, hasLooked, nowNanos);
         NodeRun last = runs.put(node.id(), run);
         if (last != null) {
-            run.isFirstOfItsName = false;
-            run.reads.or(last.reads);
+            run.everRead.or(last.everRead);
             run.crashes = last.crashes;
         }
-        if (isPast) {
-            run.hasEnded = true;
-        } else if (hasLooked) {
+        run.hasEnded = isPast;
+        if (!isPast && NodeAudience.includes(rollout, node)) {
+            run.take(nowNanos);
+        }
+        if (!hasLooked) {
+            run.wellSinceNanos -= Trial.PROBATION_NANOS_MAX; // it took the candidates before this voter started
+        } else if (!isPast) {
             departures.onJoined(run);
             noteChangeOf(run);
-        } else {
-            run.wellSinceNanos -= Trial.PROBATION_NANOS_MAX; // it took the candidates before this voter started
+            if (last == null) {
+                lastNewNameByApplication.put(run.application, run);
+            }
         }
         return run;
     }
 
-    /** A node can take the candidates and end between two rounds. A dead holder stays, for the judge to find. */
+    /** A node can take the candidates and end between two rounds. */
     private void follow(NodeRun run, Member node) {
         run.member = node;
         if (run.isIncluded != NodeAudience.includes(rollout, node)) {
-            run.include(!run.isIncluded, nowNanos);
             changedNanos = nowNanos;
+            if (run.isIncluded) {
+                run.isIncluded = false;
+            } else {
+                run.take(nowNanos);
+            }
         }
         if (node.state() == MemberState.LEFT) {
             leave(run);
-        } else if (node.state() == MemberState.DEAD && !run.isHolder()) {
+        } else if (node.state() == MemberState.DEAD && !isDeathAFault(run)) {
             run.hasEnded = true;
         }
+    }
+
+    /** Such a run stays, for the judge to find. Only the leader knows which nodes a rollout for requests affects. */
+    private boolean isDeathAFault(NodeRun run) {
+        return run.isHolder() && (isLeading || !rollout.isForRequests());
     }
 
     private void leave(NodeRun run) {
@@ -115,7 +134,7 @@ final class Fleet {
         for (NodeRun run : living().toList()) {
             NodeReport report = reports.byNode().get(run.id());
             if (report != null) {
-                hear(runOf(run, report), report, readers);
+                hear(runOf(run, report), report, readers.readBy(run.id(), reports));
             } else if (reports.outdated().contains(run.id())) {
                 run.isUnaffected = true;
             }
@@ -132,18 +151,18 @@ final class Fleet {
         return begin(known.member.as(MemberState.ALIVE));
     }
 
-    private void hear(NodeRun run, NodeReport report, Readers readers) {
+    private void hear(NodeRun run, NodeReport report, BitSet reads) {
         NodeReport.Finding finding = report.about(rollout.id()).orElse(NodeReport.Finding.without(KeyUse.NONE));
         run.start = report.start();
         run.wellSinceNanos = nowNanos - Math.max(0, finding.wellNanos());
-        run.reads.or(readers.readBy(finding.keys(), report.hasCheck()));
+        run.everRead.or(reads);
+        run.reads = isYoung(run) ? run.everRead : reads;
         run.isUnaffected = rollout.isForRequests() && finding.keys().reached().isEmpty() && finding.servedStep() == 0;
     }
 
-    /** Begins to count crashes and early leaves anew. */
+    /** Begins to count crashes anew. */
     void observeAgain() {
         runs.values().forEach(run -> run.crashes = 0);
-        departures.observeAgain();
         changedNanos = nowNanos;
     }
 
@@ -170,31 +189,40 @@ final class Fleet {
                 .toList();
     }
 
-    /** A failed start keeps its place in any case: only another start can show whether the candidates are to blame. */
+    /** After a failed start only another start can show whether the candidates are to blame, so no running node takes its place early. */
     private boolean mayReturn(NodeRun left) {
-        long awayNanos = nowNanos - left.endedNanos;
-        boolean isSuspect = awayNanos < RESTART_NANOS && departures.suspects().contains(left);
-        if (isSuspect && left.hasStartedWithCandidates) {
-            return true;
-        }
-        return awayNanos < (isSuspect ? SUSPECT_RESTART_NANOS : RESTART_NANOS)
-                && living().noneMatch(run -> isReplacement(run, left));
-    }
-
-    private boolean isReplacement(NodeRun run, NodeRun left) {
-        return run.isNewcomer
-                && run.isFirstOfItsName
-                && left.endedNanos - run.seenNanos < RESTART_NANOS
-                && run.isOfSameApplicationAs(left);
+        boolean isSuspect = departures.suspects().contains(left);
+        boolean needsAStart = isSuspect && left.mayHaveStartedWithCandidates();
+        NodeRun newcomer = lastNewNameByApplication.get(left.application);
+        boolean isReplaced = newcomer != null
+                && !newcomer.hasEnded
+                && left.endedNanos - newcomer.seenNanos <= (needsAStart ? 0 : RESTART_NANOS);
+        return !isReplaced
+                && nowNanos - left.endedNanos < (isSuspect && !needsAStart ? SUSPECT_RESTART_NANOS : RESTART_NANOS);
     }
 
     Departures departures() {
         return departures;
     }
 
-    /** The departures that count against the rollout. */
-    List<NodeRun> countedDepartures() {
-        return departures.counted(holders(), nowNanos);
+    /** Whether it started within the last minute. */
+    boolean isYoung(NodeRun run) {
+        return run.isNewcomer && nowNanos - run.seenNanos < Trial.PROBATION_NANOS_MAX;
+    }
+
+    boolean isOnProbation(NodeRun holder) {
+        return departures.isOnProbation(holder, nowNanos);
+    }
+
+    /** Whether it is still open if a departure counts. */
+    boolean hasOpenSuspects() {
+        return departures.suspects().size()
+                > departures.counted(holders(), nowNanos).size();
+    }
+
+    /** Why the departures abort the rollout; empty if they do not. */
+    Optional<String> departureFault() {
+        return departures.fault(holders(), nowNanos);
     }
 
     /** For how long the holders have been the same during this observation. */

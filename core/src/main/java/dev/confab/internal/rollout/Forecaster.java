@@ -63,11 +63,11 @@ final class Forecaster {
     }
 
     private String forNodes(List<Member> nodes, Reports reports, VoterRisk voters) {
-        Readers readers = new Readers(keys);
-        readers.learn(rollout, nodes, reports);
+        Readers readers = new Readers(rollout, keys);
+        readers.learn(nodes, reports);
         Fleet fleet = new Fleet(rollout);
         Map<PeerId, Member> byId = nodes.stream().collect(Collectors.toMap(Member::id, node -> node));
-        fleet.see(rollout, byId, Set.of(), 0);
+        fleet.see(rollout, new Round(0, 0, byId, Set.of(), 0));
         fleet.hear(reports, readers);
         long audience =
                 fleet.living().filter(run -> reports.hasAnswered(run.id())).count();
@@ -85,6 +85,10 @@ final class Forecaster {
                     "no node can try it, since the leader and a majority of the voters never do; add a node, or promote it by hand");
         }
         readers.warning().ifPresent(warnings::add);
+        PeerId leader = voters.leader();
+        if (leader != null && reports.hasAnswered(leader) && reports.role(leader) == NodeReport.Role.UNKNOWN) {
+            warnings.add("the leader runs release 0.2.0, which may choose nodes that do not read the keys");
+        }
         long readerCount = fleet.living().filter(run -> !run.reads.isEmpty()).count();
         return runSteps(new StepPlanner(rollout, fleet, readers, reports, voters), audience, readerCount)
                 .orElseGet(() -> promotion(""));

@@ -3,25 +3,35 @@ package dev.confab.internal.rollout;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
 import java.util.BitSet;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a node of the audience, from its start to its end, as a voter saw it. {@link Fleet} changes it. Confined to the node loop. */
 final class NodeRun {
 
-    Member member;
+    /** For how long after it joined a node may still be reading its configuration for the first time. */
+    static final long STARTING_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** When in its run a node took the candidates, earliest first. Only a start tries what an application reads at its start. */
+    enum Taken {
+        BEFORE_START,
+        WHILE_STARTING,
+        WHILE_RUNNING
+    }
+
+    final String application;
     final long seenNanos;
 
     /** It started during the rollout. */
     final boolean isNewcomer;
 
-    /** No earlier run had its name. */
-    boolean isFirstOfItsName = true;
+    /** The keys for which it, or an earlier run of its name, has counted as a reader. A node that starts or closes reports none. */
+    final BitSet everRead = new BitSet();
 
-    /** It had the candidates from its start on, so it has tried what an application reads only then. */
-    final boolean hasStartedWithCandidates;
+    /** The keys for which it counts as a reader now. */
+    BitSet reads = everRead;
 
-    /** The keys for which it counts as a reader. Those of its last run stay: a node that is starting reports none. */
-    final BitSet reads = new BitSet();
+    Member member;
 
     /** What its reports name as their start; null before the first. */
     @Nullable
@@ -32,6 +42,7 @@ final class NodeRun {
     /** The candidates cannot reach its application. */
     boolean isUnaffected;
 
+    Taken taken = Taken.WHILE_RUNNING;
     long takenNanos;
 
     /** Since when it is well with the candidates. Without reports, as on a voter that does not lead, since it took them. */
@@ -43,20 +54,22 @@ final class NodeRun {
     boolean hasEnded;
     long endedNanos;
 
-    NodeRun(Member member, boolean isNewcomer, boolean isIncluded, long nowNanos) {
+    NodeRun(Member member, boolean isNewcomer, long nowNanos) {
         this.member = member;
+        this.application = NodeAudience.application(member);
         this.seenNanos = nowNanos;
         this.isNewcomer = isNewcomer;
-        this.hasStartedWithCandidates = isNewcomer && isIncluded;
-        include(isIncluded, nowNanos);
     }
 
-    void include(boolean isIncludedNow, long nowNanos) {
-        if (isIncludedNow && !isIncluded) {
-            takenNanos = nowNanos;
-            wellSinceNanos = nowNanos;
+    void take(long nowNanos) {
+        isIncluded = true;
+        takenNanos = nowNanos;
+        wellSinceNanos = nowNanos;
+        if (!isNewcomer || nowNanos - seenNanos >= STARTING_NANOS) {
+            taken = Taken.WHILE_RUNNING;
+        } else {
+            taken = nowNanos == seenNanos ? Taken.BEFORE_START : Taken.WHILE_STARTING;
         }
-        isIncluded = isIncludedNow;
     }
 
     PeerId id() {
@@ -68,20 +81,16 @@ final class NodeRun {
         return isIncluded && !isUnaffected;
     }
 
-    boolean isOfSameApplicationAs(NodeRun other) {
-        return application().equals(other.application());
+    boolean mayHaveStartedWithCandidates() {
+        return taken != Taken.WHILE_RUNNING;
     }
 
-    String application() {
-        return NodeAudience.application(member);
+    boolean isOfSameApplicationAs(NodeRun other) {
+        return application.equals(other.application);
     }
 
     /** For how long it has been well with the candidates, or was when it ended. */
     long wellNanos(long nowNanos) {
         return (hasEnded ? endedNanos : nowNanos) - wellSinceNanos;
-    }
-
-    boolean readsAllOf(NodeRun other) {
-        return other.reads.stream().allMatch(reads::get);
     }
 }

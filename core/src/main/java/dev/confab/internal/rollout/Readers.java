@@ -1,5 +1,6 @@
 package dev.confab.internal.rollout;
 
+import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import java.util.BitSet;
@@ -8,38 +9,59 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which keys of a rollout have readers. A node reads a key if a setting, a bean or a listener on the key or its prefix has it. If no node
- * does, each node of the audience with a check counts as its reader: a plain {@code get} cannot be seen. Readers are remembered, so a
- * key is not taken for unread while its application restarts. Not thread-safe.
+ * Which keys of a rollout have readers. These count as the readers of a key, the first kind that there is:
+ *
+ * <ol>
+ *   <li>nodes on which a setting, a bean, or a listener on the key or its prefix has it;
+ *   <li>nodes of release 0.2.0 that it reaches: they do not tell a setting from a listener on the whole namespace;
+ *   <li>nodes of the audience with a check, for a plain {@code get} cannot be seen.
+ * </ol>
+ *
+ * <p>Readers are remembered, so a key is not taken for unread while its application restarts. Not thread-safe.
  */
 final class Readers {
 
+    private final RolloutRecord rollout;
     private final RolloutKeys keys;
     private final BitSet read = new BitSet();
+    private final BitSet reachedOnOlderNodes = new BitSet();
     private boolean isAnyChecked;
 
-    Readers(RolloutKeys keys) {
+    Readers(RolloutRecord rollout, RolloutKeys keys) {
+        this.rollout = rollout;
         this.keys = keys;
     }
 
-    void learn(RolloutRecord rollout, Collection<Member> nodes, Reports reports) {
+    void learn(Collection<Member> nodes, Reports reports) {
         for (Member node : nodes) {
-            read.or(reports.keyUse(node.id(), rollout.id()).read());
+            KeyUse use = reports.keyUse(node.id(), rollout.id());
+            read.or(use.read());
+            if (reports.role(node.id()) == NodeReport.Role.UNKNOWN) {
+                reachedOnOlderNodes.or(use.reached());
+            }
             isAnyChecked |= reports.hasCheck(node.id())
                     && NodeAudience.matches(rollout.plan().audience(), node);
         }
     }
 
-    /** Returns the keys for which a node counts as a reader, in a new set. */
-    BitSet readBy(KeyUse use, boolean hasCheck) {
-        BitSet numbers = hasCheck ? unread() : new BitSet();
+    /** Returns the keys for which that node counts as a reader, in a new set. */
+    BitSet readBy(PeerId node, Reports reports) {
+        KeyUse use = reports.keyUse(node, rollout.id());
+        BitSet numbers = reports.hasCheck(node) ? unread() : new BitSet();
+        if (reports.role(node) == NodeReport.Role.UNKNOWN) {
+            numbers.or(use.reached());
+            numbers.andNot(read);
+        }
         numbers.or(use.read());
         return numbers;
     }
 
     /** Returns the keys that have readers, but none among those. */
     BitSet untriedBy(Stream<BitSet> holders) {
-        BitSet untried = isAnyChecked ? keys.all() : (BitSet) read.clone();
+        BitSet untried = keys.all();
+        if (!isAnyChecked) {
+            untried.andNot(unread());
+        }
         holders.forEach(untried::andNot);
         return untried;
     }
@@ -56,6 +78,7 @@ final class Readers {
     private BitSet unread() {
         BitSet unread = keys.all();
         unread.andNot(read);
+        unread.andNot(reachedOnOlderNodes);
         return unread;
     }
 }

@@ -133,8 +133,7 @@ public final class RolloutDriver implements Steppable {
         judges.keySet().retainAll(open.stream().map(RolloutRecord::id).toList());
         open.forEach(rollout -> judges.computeIfAbsent(
                         rollout.id(), id -> new RolloutJudge(rollout, RolloutKeys.of(state, rollout)))
-                .beginRound(
-                        rollout, new RolloutJudge.Round(term, state.settings().version(), nodes, leftSinceRound, now)));
+                .beginRound(rollout, new Round(term, state.settings().version(), nodes, leftSinceRound, now)));
         leftSinceRound.clear();
     }
 

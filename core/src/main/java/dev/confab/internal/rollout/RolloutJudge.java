@@ -1,7 +1,6 @@
 package dev.confab.internal.rollout;
 
 import dev.confab.gossip.membership.MemberState;
-import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Rules;
@@ -31,33 +30,21 @@ final class RolloutJudge {
     /** So many restarts without a goodbye during a step are a crash loop that is too fast for the failure detector. */
     private static final int CRASHES_MAX = 2;
 
-    /** How often each place of a step is filled anew. A value that ends processes after their probation must not take one after the other. */
-    private static final int REPLACEMENTS_MAX = 5;
-
     /** By rules 3 nodes are chosen only for a requested step. So the leader pauses with this note and resumes, which requests it again. */
     private static final String REPLACING = "the leader replaces holders";
 
     private final RolloutKeys keys;
-    private final Readers readers;
     private final Fleet fleet;
+    private Readers readers;
     private RolloutRecord rollout;
     private Round round = new Round(-1, 0, Map.of(), Set.of(), 0);
-    private boolean lacksHolders;
+    private boolean needsOtherHolders;
     private long sinceNanos;
-
-    /**
-     * What a voter knows when a round begins.
-     *
-     * @param ledTerm 0 if this node does not lead
-     * @param rules the version of the cluster's rules
-     * @param left the nodes that said goodbye since the last round
-     */
-    record Round(long ledTerm, int rules, Map<PeerId, Member> nodes, Set<PeerId> left, long nowNanos) {}
 
     RolloutJudge(RolloutRecord rollout, RolloutKeys keys) {
         this.rollout = rollout;
         this.keys = keys;
-        this.readers = new Readers(keys);
+        this.readers = new Readers(rollout, keys);
         this.fleet = new Fleet(rollout);
     }
 
@@ -68,25 +55,30 @@ final class RolloutJudge {
                 || latest.progress().latestStep() != rollout.progress().latestStep()
                 || isRunning(latest) != isRunning(rollout)
                 || next.ledTerm() != round.ledTerm();
+        if (isRunning(latest) && !isRunning(rollout)) {
+            readers = new Readers(latest, keys); // whoever resumes it goes on without the readers that are gone
+        }
         rollout = latest;
         round = next;
         if (isNextStep) {
             fleet.departures().onNextStep();
         }
-        fleet.see(latest, next.nodes(), next.left(), next.nowNanos());
+        fleet.see(latest, next);
         if (beginsAgain) {
             sinceNanos = next.nowNanos();
             fleet.observeAgain();
         }
-        lacksHolders = !latest.isForRequests() && (isStepRequested() || isShortOfHolders());
+        needsOtherHolders = !latest.isForRequests() && (isStepRequested() || areHoldersOff());
     }
 
-    private boolean isShortOfHolders() {
+    /** Whether there are too few or too many, or a key has none of its readers among them. */
+    private boolean areHoldersOff() {
         List<NodeRun> restarting = fleet.restarting();
         List<NodeRun> places =
                 Stream.concat(fleet.holders().stream(), restarting.stream()).toList();
         long audience = fleet.living().filter(run -> !run.isUnaffected).count() + restarting.size();
         return places.size() < step().countOf(audience)
+                || StepPlanner.surplus(rollout, places.size(), audience) > 0
                 || !readers.untriedBy(places.stream().map(run -> run.reads)).isEmpty();
     }
 
@@ -96,11 +88,11 @@ final class RolloutJudge {
     }
 
     private boolean asksAll(VoterRisk voters) {
-        return lacksHolders || isObserved() || !voters.gone().isEmpty();
+        return needsOtherHolders || isObserved() || !voters.gone().isEmpty();
     }
 
     Optional<Command> decide(Reports reports, VoterRisk voters) {
-        readers.learn(rollout, round.nodes().values(), reports);
+        readers.learn(round.nodes().values(), reports);
         fleet.hear(reports, readers);
         Optional<String> fault = fault(reports);
         if (fault.isPresent()) {
@@ -112,27 +104,22 @@ final class RolloutJudge {
         }
 
         StepPlanner planner = new StepPlanner(rollout, fleet, readers, reports, voters);
-        if (asksAll(voters) && (isStepRequested() || mayReplace())) {
+        if (asksAll(voters) && (isStepRequested() || hasReplacingRules() || isRunning(rollout))) {
             planner.fill(step());
         }
         if (planner.hasChanges() || (isStepRequested() && planner.holders() > 0)) {
             return admit(planner);
-        } else if (hasOpenSuspects()) {
+        } else if (fleet.hasOpenSuspects()) {
             return Optional.empty();
         }
-        return planner.holders() == 0 || isWornOut() ? pauseWithoutHolders(voters) : conclude(reports);
+        return planner.holders() == 0 ? pauseWithoutHolders(voters) : conclude(reports);
     }
 
     private Optional<String> fault(Reports reports) {
-        List<String> left =
-                fleet.countedDepartures().stream().map(run -> run.id().name()).toList();
         return fleet.holders().stream()
                 .flatMap(run -> fault(run, reports).map(fault -> "node " + run.id() + ": " + fault).stream())
                 .findFirst()
-                .or(() -> left.size() < Departures.COUNTED_MAX
-                        ? Optional.empty()
-                        : Optional.of("nodes left soon after they took the candidates, and none stayed in their place: "
-                                + Wording.list(left)));
+                .or(fleet::departureFault);
     }
 
     private Optional<String> fault(NodeRun holder, Reports reports) {
@@ -147,21 +134,6 @@ final class RolloutJudge {
         return holder.crashes >= CRASHES_MAX
                 ? Optional.of("it restarted " + CRASHES_MAX + " times during the step without closing its node")
                 : Optional.empty();
-    }
-
-    private boolean mayReplace() {
-        return (hasReplacingRules() || isRunning(rollout))
-                && !isWornOut()
-                && !fleet.departures().areUnexplained();
-    }
-
-    private boolean isWornOut() {
-        return fleet.departures().earlyLeaves()
-                > REPLACEMENTS_MAX * Math.max(1, rollout.progress().admission().nodes());
-    }
-
-    private boolean hasOpenSuspects() {
-        return fleet.departures().suspects().size() > fleet.countedDepartures().size();
     }
 
     private Optional<Command> admit(StepPlanner planner) {
@@ -179,12 +151,7 @@ final class RolloutJudge {
 
     private Optional<Command> pauseWithoutHolders(VoterRisk voters) {
         Audience audience = rollout.plan().audience();
-        if (isWornOut()) {
-            return pauseAfter(
-                    0,
-                    "too little evidence: " + Wording.nodes(fleet.departures().earlyLeaves())
-                            + " with the candidates left before the observation time was over");
-        } else if (!voters.gone().isEmpty()) {
+        if (!voters.gone().isEmpty()) {
             return pauseAfter(evidenceNanosMax(), "none of the " + audience + " can take it while a voter is gone");
         }
         return pauseAfter(

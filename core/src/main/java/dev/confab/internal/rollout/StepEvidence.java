@@ -1,5 +1,6 @@
 package dev.confab.internal.rollout;
 
+import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import java.util.BitSet;
 import java.util.List;
@@ -75,17 +76,27 @@ final class StepEvidence {
     }
 
     private Optional<String> missingReader(RolloutKeys keys) {
-        BitSet untried = readers.untriedBy(
-                well.stream().map(run -> readers.readBy(finding(run).keys(), reports.hasCheck(run.id()))));
-        return untried.isEmpty()
-                ? Optional.empty()
-                : Optional.of("only nodes without the candidates read " + keys.describe(untried));
+        BitSet untried = readers.untriedBy(well.stream().map(run -> readers.readBy(run.id(), reports)));
+        if (untried.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> names = reports.byNode().keySet().stream()
+                .filter(node -> readers.readBy(node, reports).intersects(untried))
+                .map(PeerId::name)
+                .sorted()
+                .toList();
+        return Optional.of(
+                names.isEmpty()
+                        ? "the nodes that read " + keys.describe(untried) + " are gone; resume it to go on without them"
+                        : "only nodes that have not tried the candidates read " + keys.describe(untried) + ": "
+                                + Wording.list(names));
     }
 
     /** Other applications prove nothing about the one that lost a holder: it may read the keys with a plain {@code get}. */
     private Optional<String> missingSuccessor() {
         return fleet.departures().suspects().stream()
-                .filter(left -> !left.hasStartedWithCandidates && well.stream().noneMatch(left::isOfSameApplicationAs))
+                .filter(left ->
+                        !left.mayHaveStartedWithCandidates() && well.stream().noneMatch(left::isOfSameApplicationAs))
                 .map(
                         left -> "node " + left.id()
                                 + " left soon after it took the candidates, and no other node of its application has tried them")

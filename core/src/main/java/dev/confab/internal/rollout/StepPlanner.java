@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses the holders of a step, from one round of reports. Readers that have the candidates keep them. Then come a reader of each key,
+ * Chooses the holders of a step, from one round of reports. Holders keep the candidates unless there are far too many. Then come a reader of each key,
  * even if the step is full; a reader of each application; and other nodes, voters last. Not thread-safe.
  */
 final class StepPlanner {
@@ -34,10 +34,13 @@ final class StepPlanner {
     private final List<NodeRun> chosen = new ArrayList<>();
     private final List<NodeRun> others = new ArrayList<>();
     private final Set<PeerId> added = new HashSet<>();
+    private final Set<PeerId> dropped = new HashSet<>();
     private final Set<PeerId> withdrawn;
     private final BitSet untried;
     private final boolean areReadsKnown; // a holder that is away or starting may read more than it seems to
     private final boolean isAnyFollowerSilent;
+    private final boolean
+            sparesOlderNodes; // a value that ends its holders must not take one running node after the other
 
     StepPlanner(RolloutRecord rollout, Fleet fleet, Readers readers, Reports reports, VoterRisk voters) {
         this.rollout = rollout;
@@ -56,50 +59,87 @@ final class StepPlanner {
                 .allMatch(run -> reports.finding(run.id(), rollout.id())
                         .filter(finding -> finding.wellNanos() >= 0)
                         .isPresent());
+        this.sparesOlderNodes =
+                rollout.progress().latestStep() == rollout.progress().step()
+                        && fleet.departures().haveOnlyHoldersLeft();
         this.isAnyFollowerSilent = others.stream().anyMatch(run -> !isVoter(run) && !reports.hasAnswered(run.id()));
     }
 
     /** Newcomers come before older nodes, which a running deployment is about to stop. */
     private Comparator<NodeRun> preference() {
         return Comparator.comparing(this::isVoter)
-                .thenComparing(run -> -run.reads.cardinality())
+                .thenComparingInt(run -> -run.reads.cardinality())
                 .thenComparing(
                         run -> reports.keyUse(run.id(), rollout.id()).reached().isEmpty())
                 .thenComparing(run -> !run.isNewcomer)
-                .thenComparing(this::position);
+                .thenComparingLong(this::position);
     }
 
-    /** Adds holders until there are enough for that step. Only nodes that answered count. */
+    /** Brings the number of holders to that of the step. Only nodes that answered count. */
     void fill(Step step) {
-        long wanted = step.countOf(chosen.size()
-                + others.stream().filter(run -> reports.hasAnswered(run.id())).count());
+        long audience = chosen.size()
+                + others.stream().filter(run -> reports.hasAnswered(run.id())).count();
+        long wanted = step.countOf(audience);
         for (NodeRun suspect : fleet.departures().suspects()) {
-            if (!suspect.hasStartedWithCandidates && chosen.stream().noneMatch(suspect::isOfSameApplicationAs)) {
+            if (!suspect.mayHaveStartedWithCandidates() && chosen.stream().noneMatch(suspect::isOfSameApplicationAs)) {
                 add(suspect::isOfSameApplicationAs, chosen.size() + 1L);
             }
         }
         add(run -> run.reads.intersects(untried), areReadsKnown ? Long.MAX_VALUE : wanted);
-        if (!added.isEmpty()) {
-            makeRoom(wanted);
-        }
+        drop(run -> run.reads.isEmpty(), Math.min(added.size(), chosen.size() - wanted));
+        long proven = chosen.stream().filter(this::isProven).count();
+        drop(this::isProven, Math.min(surplus(rollout, chosen.size(), audience), proven - wanted));
+
         Set<String> applications = chosen.stream()
                 .filter(run -> !run.reads.isEmpty())
-                .map(NodeRun::application)
+                .map(run -> run.application)
                 .collect(Collectors.toCollection(HashSet::new));
-        add(run -> !run.reads.isEmpty() && applications.add(run.application()), wanted);
+        add(run -> !run.reads.isEmpty() && applications.add(run.application), wanted);
         add(run -> true, wanted);
     }
 
-    /** Holders that do not read the keys give way to those that were added to a full step. */
-    private void makeRoom(long wanted) {
-        List<NodeRun> suspects = fleet.departures().suspects();
-        List<NodeRun> idle = fleet.holders().stream()
-                .filter(run -> chosen.contains(run) && run.reads.isEmpty())
-                .filter(run -> suspects.stream().noneMatch(run::isOfSameApplicationAs))
-                .limit(Math.max(0, Math.min(added.size(), chosen.size() - wanted)))
+    /**
+     * How many of so many holders should give the candidates up. Newcomers and scaling down change a share by chance, and a node should
+     * not lose a value for a small difference.
+     */
+    static long surplus(RolloutRecord rollout, long holders, long audience) {
+        long wanted = rollout.plan().steps().stream()
+                .limit(Math.max(1, rollout.progress().latestStep()))
+                .mapToLong(step -> step.countOf(audience))
+                .reduce(0, Math::max);
+        return holders > wanted + Math.max(1, wanted / 2) || holders == audience ? holders - wanted : 0;
+    }
+
+    /** A holder on probation is not dropped: its trial may be about to fail. */
+    private boolean isProven(NodeRun run) {
+        return run.isIncluded && !run.hasEnded && !fleet.isOnProbation(run);
+    }
+
+    /** Takes the candidates from up to so many holders that others can stand in for: those that read nothing first, then the latest. */
+    private void drop(Predicate<NodeRun> mayGo, long count) {
+        List<NodeRun> holders = fleet.holders().stream()
+                .filter(mayGo)
+                .sorted(Comparator.comparing((NodeRun run) -> !run.reads.isEmpty())
+                        .thenComparingLong(run -> -run.takenNanos))
                 .toList();
-        chosen.removeAll(idle);
-        others.addAll(idle);
+        long remaining = chosen.size() - count;
+        for (NodeRun run : holders) {
+            if (chosen.size() > remaining && hasStandIn(run) && chosen.remove(run)) {
+                others.add(run);
+                dropped.add(run.id());
+            }
+        }
+    }
+
+    private boolean hasStandIn(NodeRun holder) {
+        boolean isNeeded = !holder.reads.isEmpty()
+                || fleet.departures().suspects().stream().anyMatch(holder::isOfSameApplicationAs);
+        return !isNeeded
+                || chosen.stream()
+                        .anyMatch(other -> !other.equals(holder)
+                                && !other.hasEnded
+                                && other.isOfSameApplicationAs(holder)
+                                && holder.reads.stream().allMatch(other.reads::get));
     }
 
     private void add(Predicate<NodeRun> isNeeded, long upTo) {
@@ -116,14 +156,15 @@ final class StepPlanner {
     /** No voter takes the place of a silent follower, which may only be slow. */
     private boolean isAvailable(NodeRun run) {
         return reports.hasAnswered(run.id())
-                && !withdrawn.contains(run.id())
+                && !run.isIncluded
+                && (!sparesOlderNodes || fleet.isYoung(run))
                 && !(isVoter(run) && isAnyFollowerSilent)
                 && voters.allows(run.id(), added, reports);
     }
 
     /** Whether a node gets the candidates, or gives them up. */
     boolean hasChanges() {
-        return !added.isEmpty() || hasWithdrawals();
+        return !added.isEmpty() || !dropped.isEmpty() || hasWithdrawals();
     }
 
     /** Whether a holder gives the candidates up, because a voter is gone. */

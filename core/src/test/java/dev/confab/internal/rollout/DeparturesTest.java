@@ -114,7 +114,7 @@ final class DeparturesTest {
     }
 
     @Test
-    void shouldPauseIfHoldersKeepLeavingAfterTheirProbation() {
+    void shouldAbortIfHoldersKeepLeavingAfterTheirProbation() {
         start(20, Step.nodes(1), 300);
 
         for (int i = 0; i < 10; i++) {
@@ -122,7 +122,7 @@ final class DeparturesTest {
             fleet.holders().forEach(this::leave);
         }
 
-        assertThat(fleet.summary()).startsWith("paused").contains("6 nodes with the candidates left");
+        assertThat(fleet.summary()).startsWith("aborted").contains("5 nodes with the candidates left");
     }
 
     @Test
@@ -151,6 +151,71 @@ final class DeparturesTest {
         start(8_000, Step.nodes(7_000), 300);
 
         assertThat(fleet.summary()).startsWith("paused, before the first step").contains("too many nodes");
+    }
+
+    @Test
+    void shouldSpareRunningNodesWhileNewPodsReplaceThoseThatAValueShutsDown() {
+        start(10, Step.nodes(1), 300);
+        Set<PeerId> running = Set.copyOf(fleet.nodes.keySet());
+        fleet.usualUse = KeyUse.NONE; // new pods take long to start
+        running.forEach(node -> fleet.uses.put(node, SimulatedRollout.READS_BOTH));
+
+        for (int second = 0; second < 200 && fleet.isOpen(); second++) {
+            for (PeerId holder : fleet.holders()) {
+                leave(holder);
+                join(1);
+            }
+            fleet.run(1);
+        }
+
+        assertThat(fleet.summary()).startsWith("aborted");
+        assertThat(running).filteredOn(fleet.silent::contains).hasSize(2);
+    }
+
+    @Test
+    void shouldNotLetARunningNodeClearNewPodsThatFailedWhileStarting() {
+        start(3, Step.nodes(1), 20);
+        fleet.run(15);
+        leave(fleet.holders().get(0));
+
+        for (int i = 0; i < 3; i++) {
+            PeerId pod = fleet.join("new-" + i, WEB);
+            fleet.run(4);
+            assertThat(fleet.holders()).containsExactly(pod);
+            leave(pod);
+        }
+        fleet.run(600);
+
+        assertThat(fleet.summary()).startsWith("aborted");
+    }
+
+    @Test
+    void shouldGoOnIfNewPodsAreScaledDownAgain() {
+        start(2, Step.percent(50), 60);
+        Set<PeerId> before = Set.copyOf(fleet.nodes.keySet());
+        join(12);
+        fleet.run(20);
+
+        List.copyOf(fleet.nodes.keySet()).stream()
+                .filter(node -> !before.contains(node))
+                .forEach(this::leave);
+        fleet.run(600);
+
+        assertThat(fleet.summary()).startsWith("promoted");
+    }
+
+    @Test
+    void shouldKeepAShareWhenOnlyOtherNodesAreScaledDown() {
+        start(8, Step.percent(25), 300);
+        List<PeerId> holders = fleet.holders();
+        fleet.run(70);
+
+        List.copyOf(fleet.nodes.keySet()).stream()
+                .filter(node -> !holders.contains(node) && !fleet.voters.contains(node))
+                .forEach(this::leave);
+        fleet.run(2);
+
+        assertThat(fleet.holders()).hasSize(1);
     }
 
     private void start(int pods, Step step, int observedSeconds) {

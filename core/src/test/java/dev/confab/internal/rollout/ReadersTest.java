@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
 import java.util.Map;
@@ -67,18 +68,22 @@ final class ReadersTest {
 
         assertThat(fleet.summary())
                 .isEqualTo(
-                        "paused, step 1 of 2 (1 node); too little evidence: only nodes without the candidates read app b");
+                        "paused, step 1 of 2 (1 node); too little evidence: only nodes that have not tried the candidates read app b: voter-1");
     }
 
     @Test
-    void shouldRememberReadersThatAreGone() {
+    void shouldRememberReadersThatAreGoneUntilItIsResumed() {
         PeerId reader = pod("orders", 0, READS_BOTH);
         fleet.run(62);
 
         fleet.stop(reader, MemberState.LEFT);
         fleet.run(600);
 
-        assertThat(fleet.summary()).startsWith("paused, step 2").endsWith("read app a, app b");
+        assertThat(fleet.summary()).startsWith("paused, step 2").contains("read app a, app b are gone");
+
+        fleet.control(RolloutAction.RESUME);
+        fleet.run(100);
+        assertThat(fleet.summary()).startsWith("promoted").endsWith("no node is known to read app a, app b");
     }
 
     @Test
@@ -116,6 +121,30 @@ final class ReadersTest {
                         NodeReport.Role.UNKNOWN,
                         false,
                         Map.of("r2", new NodeReport.Finding(LISTENS, 5, 0, "", ""))));
+    }
+
+    @Test
+    void shouldPreferAListenerOfRelease020ToACheck() {
+        PeerId old = pod("orders", 0, LISTENS);
+        fleet.ofRelease020.add(old);
+        fleet.withCheck.add(pod("billing", 0, KeyUse.NONE));
+
+        fleet.run(1);
+
+        assertThat(fleet.holders()).containsExactly(old);
+    }
+
+    @Test
+    void shouldMoveFromACheckToAReaderThatStartsLater() {
+        fleet.withCheck.add(pod("billing", 0, KeyUse.NONE));
+        fleet.run(10);
+
+        PeerId reader = pod("orders", 0, READS_BOTH);
+        fleet.run(60);
+        assertThat(fleet.holders()).containsExactly(reader);
+        fleet.run(200);
+
+        assertThat(fleet.summary()).startsWith("promoted");
     }
 
     private PeerId pod(String application, int number, KeyUse use) {

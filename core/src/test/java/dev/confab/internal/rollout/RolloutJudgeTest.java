@@ -202,6 +202,22 @@ final class RolloutJudgeTest {
         assertThat(fleet.summary()).startsWith("paused");
     }
 
+    @Test
+    void shouldNotAbortUnderANewLeaderForADeathThatTheLastOneDidNotCount() {
+        fleet = new SimulatedRollout(3, 1, Audience.requests(), Step.percent(100));
+        PeerId other = PeerId.of("follower-0");
+        fleet.control(RolloutAction.PAUSE);
+        fleet.findings = (node, well) -> node.equals(other) ? NodeReport.Finding.without(KeyUse.NONE) : well;
+        fleet.run(2);
+        fleet.stop(other, MemberState.DEAD);
+        fleet.run(2);
+
+        fleet.term++;
+        fleet.run(2);
+
+        assertThat(fleet.summary()).startsWith("paused");
+    }
+
     private PeerId canary() {
         fleet.run(2);
         return fleet.holders().get(0);

@@ -47,6 +47,7 @@ final class SimulatedRollout {
     final Set<PeerId> withDisk = new HashSet<>();
     final Set<PeerId> withCheck = new HashSet<>();
     final Set<PeerId> outdated = new HashSet<>();
+    final Set<PeerId> ofRelease020 = new HashSet<>();
     final Set<PeerId> inOtherRollouts = new HashSet<>();
     final Map<PeerId, KeyUse> uses = new HashMap<>();
     final Map<PeerId, Long> starts = new HashMap<>();
@@ -177,9 +178,7 @@ final class SimulatedRollout {
         State state = client.machine.state();
         long ledTerm = hasLeader && voter.equals(leader()) ? term : 0;
         judges.computeIfAbsent(voter, absent -> new RolloutJudge(rollout, RolloutKeys.of(state, rollout)))
-                .beginRound(
-                        rollout,
-                        new RolloutJudge.Round(ledTerm, state.settings().version(), nodes, left, now));
+                .beginRound(rollout, new Round(ledTerm, state.settings().version(), nodes, left, now));
     }
 
     private VoterRisk risk() {
@@ -206,6 +205,8 @@ final class SimulatedRollout {
                 NodeReport.Role.FOLLOWER,
                 withCheck.contains(node),
                 Map.of(id, findings.apply(node, well)));
-        return NodeReport.decode(report.encode());
+        return ofRelease020.contains(node)
+                ? new NodeReport(report.start(), report.canVote(), NodeReport.Role.UNKNOWN, false, report.byRollout())
+                : NodeReport.decode(report.encode());
     }
 }

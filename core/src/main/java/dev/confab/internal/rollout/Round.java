@@ -1,0 +1,15 @@
+package dev.confab.internal.rollout;
+
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.membership.Member;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What a voter knows when a round of questions begins.
+ *
+ * @param ledTerm 0 if this node does not lead
+ * @param rules the version of the cluster's rules
+ * @param left the nodes that said goodbye since the last round; they may be back already
+ */
+record Round(long ledTerm, int rules, Map<PeerId, Member> nodes, Set<PeerId> left, long nowNanos) {}
