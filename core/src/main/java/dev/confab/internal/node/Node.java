@@ -37,6 +37,7 @@ import dev.confab.internal.replica.Replica;
 import dev.confab.internal.rollout.NodeAudience;
 import dev.confab.internal.rollout.NodeRollouts;
 import dev.confab.internal.rollout.RolloutDriver;
+import dev.confab.internal.settings.LinkedRecords;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.voters.NodeContext;
@@ -484,7 +485,7 @@ public final class Node implements AutoCloseable {
         threads.disk().run(() -> local.leaveDisk(ledgerClosed), Duration.ZERO);
         threads.end(shutdown.untilNanos(Shutdown.Stage.THREADS));
         log.info("[{}] stopped at {}", options.node(), head());
-        RecordMethods.forget();
+        LinkedRecords.forget();
     }
 
     /** Only when the loop has ended, however late: it may be opening one. */

@@ -29,6 +29,7 @@ final class Problems {
         found.addConnection();
         // not clusterProblem(): addStart and addConnection report the rest of it
         node.failure().or(node.nodeHealth()::silentSeeds).ifPresent(text -> found.add(text, ""));
+        node.nodeHealth().voterShortage().ifPresent(text -> found.add(text, ""));
         found.addRejectedValues();
         return List.copyOf(found.problems);
     }

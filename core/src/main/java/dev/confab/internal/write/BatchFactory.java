@@ -5,7 +5,6 @@ import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.state.BatchItem;
 import dev.confab.internal.state.Request;
 import dev.confab.internal.state.codec.RequestCodec;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -24,18 +23,6 @@ public final class BatchFactory {
         WireWriter writer = WireWriter.create().writeCount(requests.size());
         requests.forEach(request -> RequestCodec.writeWhole(writer, RequestCodec.encode(request)));
         return writer.toBytes();
-    }
-
-    /** The batches that bring a request of any size, to be proposed one after the other. */
-    public static List<byte[]> inParts(Request request) {
-        byte[] encoded = RequestCodec.encode(request);
-        List<byte[]> batches = new ArrayList<>();
-        for (int i = 0; i < partCount(encoded); i++) {
-            WireWriter writer = WireWriter.create().writeCount(1);
-            writePart(writer, request, encoded, i);
-            batches.add(writer.toBytes());
-        }
-        return batches;
     }
 
     static int partCount(byte[] encoded) {
