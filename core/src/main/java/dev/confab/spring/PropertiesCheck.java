@@ -33,7 +33,7 @@ final class PropertiesCheck implements Updatable {
     @Override
     public boolean update(ChangedProperties changed) {
         if (!isMadeByMethod) {
-            new LiveProperties(PropertiesDefinition.of(context, names.type())).start();
+            TrialBinding.check(PropertiesDefinition.of(context, names.type()), changed);
             return true;
         }
         changed.names().stream().filter(names::isPlain).forEach(unchecked::add);

@@ -122,7 +122,10 @@ final class PropertyUpdates
             missed.clear();
             source.onFailures(this, List.of());
         } catch (RuntimeException | Error e) {
-            LOG.warn("could not bring {} changed properties to the beans of this application", missed.size(), e);
+            LOG.warn(
+                    "could not bring {} changed properties to the beans of this application: {}",
+                    missed.size(),
+                    BindFailure.reason(e));
             Set<String> all = Set.copyOf(missed);
             source.onFailures(this, List.of(new Failure("the application", all, all, BindFailure.reason(e))));
         }

@@ -24,7 +24,7 @@ interface Updatable {
      */
     boolean update(ChangedProperties changed);
 
-    /** What it does without after an update that returned false; empty if it cannot say. */
+    /** What it has not applied after an update that returned false; empty if it cannot say. */
     default List<Failure> failures() {
         return List.of();
     }

@@ -191,7 +191,7 @@ final class UpdateRunner {
         return List.of(failure(isCause, target::isTouchedBy, reason));
     }
 
-    /** If no changed key is known to be the cause, all are blamed that the target does without. */
+    /** If no changed key is known to be the cause, all are blamed that the target has not applied. */
     private Failure failure(
             Predicate<ChangedProperties> isCause, Predicate<ChangedProperties> isHeldBack, String reason) {
         Set<String> heldBack = missed == null ? Set.of() : missed.keysThat(isHeldBack);

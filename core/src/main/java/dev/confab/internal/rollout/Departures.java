@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a value that shuts processes down from a deployment. Both end holders in order, and both are followed by new pods.
+ * Distinguishes a value that shuts processes down from a deployment: in both cases holders leave gracefully, and new pods follow.
  *
  * <p>A holder that leaves before its probation is over is a suspect. It is cleared if its application is being restarted, deployed or
  * scaled, and another holder, which took the candidates as early in its run, stays. A suspect that is not cleared within a grace period

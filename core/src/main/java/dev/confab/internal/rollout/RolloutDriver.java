@@ -171,7 +171,7 @@ public final class RolloutDriver implements Steppable {
         return CompletableFuture.allOf(Stream.concat(controls, admission).toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Rules come to cover candidates in other spellings without aborting their rollout: before rules 4, and by the upgrade to them. */
+    /** Pauses if the promotion would break a rule. One for another spelling aborts no rollout before rules 4, or at the upgrade to them. */
     private Command checked(Command.ControlRollout control) {
         if (control.action() != RolloutAction.ADVANCE) {
             return control;

@@ -11,6 +11,7 @@ import dev.confab.internal.state.rollout.RolloutRecord;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -56,7 +57,7 @@ record RolloutKeys(boolean isForRequests, SortedMap<String, SortedSet<String>> b
     /** Returns a new set with the numbers of all. */
     BitSet all() {
         BitSet all = new BitSet();
-        all.set(0, byNamespace.values().stream().mapToInt(SortedSet::size).sum());
+        all.set(0, byNamespace.values().stream().mapToInt(Set::size).sum());
         return all;
     }
 

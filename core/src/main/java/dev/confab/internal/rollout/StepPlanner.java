@@ -142,6 +142,7 @@ final class StepPlanner {
                                 && holder.reads.stream().allMatch(other.reads::get));
     }
 
+    /** The predicate is tested last, so it may record the node as chosen. */
     private void add(Predicate<NodeRun> isNeeded, long upTo) {
         for (NodeRun run : others) {
             if (chosen.size() < upTo && isAvailable(run) && isNeeded.test(run)) {

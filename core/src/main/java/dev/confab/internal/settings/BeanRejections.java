@@ -32,7 +32,7 @@ public final class BeanRejections {
      * One failure of a bean.
      *
      * @param causes the keys that are at fault, with a value or by their removal
-     * @param heldBack all changed keys that the bean does without
+     * @param heldBack all changed keys that the bean has not applied
      * @param reason what was expected, without the value
      */
     public record Failure(String bean, Set<String> causes, Set<String> heldBack, String reason) {}
@@ -84,7 +84,7 @@ public final class BeanRejections {
                 all().filter(one -> namespaces == null || one.namespaces().equals(namespaces)));
     }
 
-    /** The first because of which a bean does without a change of that revision. */
+    /** The first rejection that keeps a bean from applying that revision. */
     public Optional<Rejection> of(long revision, List<Change> changes) {
         return flatten(all().filter(one -> one.rejections().stream().anyMatch(each -> each.revision() == revision)
                         || changes.stream()
