@@ -91,14 +91,14 @@ final class ApplicationBeans implements BeanContainer {
 
     /** See {@link PropertyChanges#onUpdate}. What depends on the future has run before the update counts as over. */
     @SuppressWarnings("FutureReturnValueIgnored")
-    void onUpdate(CompletableFuture<Boolean> isTaken) {
+    void onUpdate(CompletableFuture<Void> done) {
         Object update = new Object();
         updates.add(update);
         SerialExecutor.Timer timer = node.later(UPDATE_MAX, () -> {
-            isTaken.completeExceptionally(new TimeoutException());
+            done.completeExceptionally(new TimeoutException());
             updates.remove(update);
         });
-        isTaken.thenRun(() -> {
+        done.thenRun(() -> {
             timer.cancel();
             updates.remove(update);
         });
@@ -106,11 +106,11 @@ final class ApplicationBeans implements BeanContainer {
 
     /** @param values those that the owner was given */
     synchronized void onFailures(Object owner, LayeredValues values, List<Failure> failures) {
-        if (failures.isEmpty() ? rejecting.remove(owner) : !isClosed) {
+        if (!failures.isEmpty() && !isClosed) {
+            rejecting.add(owner);
             node.reads().settings().beans().replace(owner, values, failures);
-            if (!failures.isEmpty()) {
-                rejecting.add(owner);
-            }
+        } else if (rejecting.remove(owner)) {
+            node.reads().settings().beans().replace(owner, values, List.of());
         }
     }
 

@@ -1,14 +1,12 @@
 package dev.confab.spring;
 
-import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -19,7 +17,6 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
 
 /** What one bean reads from the properties, by its class and the method that makes it. Immutable. */
@@ -30,7 +27,7 @@ final class BeanReads {
 
     private final List<ValuePoint> points = new ArrayList<>();
     private final List<BoundNames> lives = new ArrayList<>();
-    private final Map<ValueExpression, String> annotations = new LinkedHashMap<>();
+    private final Set<AnnotationValue> annotations = new LinkedHashSet<>();
     private final @Nullable BoundNames properties;
     private final boolean isMadeByMethod;
 
@@ -44,10 +41,10 @@ final class BeanReads {
                     field -> add(new InjectionPoint(field), true),
                     field -> !Modifier.isStatic(field.getModifiers()) && field.getAnnotations().length > 0);
         }
-        ifLoadable(() -> addAnnotations(type));
+        ifLoadable(() -> annotations.addAll(AnnotationValue.in(type)));
         for (Method method : ReflectionUtils.getUniqueDeclaredMethods(
                 type, each -> !each.isBridge() && each.getAnnotations().length > 0)) {
-            ifLoadable(() -> addAnnotations(method));
+            ifLoadable(() -> annotations.addAll(AnnotationValue.in(method)));
             if (isInjected(method)) {
                 addParameters(method, method.getParameterCount() == 1);
             }
@@ -67,8 +64,7 @@ final class BeanReads {
         return properties;
     }
 
-    /** The placeholders in other annotations, such as {@code @Scheduled}, each with the annotation's name. */
-    Map<ValueExpression, String> annotations() {
+    Set<AnnotationValue> annotations() {
         return annotations;
     }
 
@@ -81,7 +77,7 @@ final class BeanReads {
                         points.stream().map(ValuePoint::expression),
                         Stream.ofNullable(properties),
                         lives.stream(),
-                        annotations.keySet().stream())
+                        annotations.stream().map(AnnotationValue::expression))
                 .flatMap(readers -> readers);
     }
 
@@ -113,20 +109,6 @@ final class BeanReads {
             Class<?> bound = live.getGeneric().toClass();
             Stream.ofNullable(boundNames(bound, bound)).forEach(lives::add);
         }
-    }
-
-    /** Conditions are left to {@link PropertyCondition}, which also finds those of beans that do not exist. */
-    private void addAnnotations(AnnotatedElement element) {
-        MergedAnnotations.from(element).stream().forEach(annotation -> {
-            Class<? extends Annotation> type = annotation.getType();
-            if (type != Value.class && !type.getSimpleName().startsWith("Conditional")) {
-                annotation.asMap().values().stream()
-                        .flatMap(value -> value instanceof String[] texts ? Stream.of(texts) : Stream.of(value))
-                        .filter(value -> value instanceof String text && text.contains("${"))
-                        .forEach(text ->
-                                annotations.put(new ValueExpression(text.toString()), "@" + type.getSimpleName()));
-            }
-        });
     }
 
     private static void ifLoadable(Runnable inspection) {

@@ -39,6 +39,10 @@ final class BoundNames implements PropertyReader {
         this.type = type;
     }
 
+    ConfigurationPropertyName prefix() {
+        return prefix;
+    }
+
     Class<?> type() {
         return type;
     }

@@ -122,8 +122,8 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
     }
 
     @Override
-    public void onUpdate(ChangedProperties changed, CompletableFuture<Boolean> isTaken) {
-        beans.onUpdate(isTaken);
+    public void onUpdate(CompletableFuture<Void> done) {
+        beans.onUpdate(done);
     }
 
     @Override

@@ -8,11 +8,13 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /**
  * Brings changed properties to the beans of one application context, and knows which of them they take only at a start. No bean is made
@@ -133,17 +135,31 @@ final class ContextBeans {
             return;
         }
         BeanReads own = reads.of(name);
-        own.points().stream()
-                .filter(point -> isKept || !point.isSettable())
-                .flatMap(point -> reads.behind(point.expression(), properties))
-                .forEach(reader -> fixed.add(new FixedValue("@Value of " + name, reader, bean.start())));
-        own.annotations()
-                .forEach((text, annotation) ->
-                        fixed.add(new FixedValue(annotation + " of " + name, text, bean.start())));
-        BoundNames bound = own.properties();
-        if (bound != null && (isKept || isFixed(bean.definition()))) {
-            fixed.add(new FixedValue(bound.toString(), bound, bean.start()));
+        BiConsumer<String, ValueExpression> add = (user, expression) -> reads.behind(expression, properties)
+                .forEach(reader -> fixed.add(new FixedValue(user + " of " + name, reader, bean.start())));
+        for (ValuePoint point : own.points()) {
+            if (isKept || !point.isSettable()) {
+                add.accept("@Value", point.expression());
+            } else if (isFactoryOfASingleton(name)) {
+                add.accept("a @Bean method", point.expression());
+            }
         }
+        own.annotations().forEach(value -> add.accept(value.toString(), value.expression()));
+        BoundNames bound = own.properties();
+        PropertiesDefinition definition = bean.definition();
+        if (bound != null && (isKept || isFixed(definition))) {
+            fixed.add(new FixedValue(bound.toString(), bound, bean.start()));
+        } else if (bound != null && definition != null && definition.hasInitMethod()) {
+            fixed.add(new FixedValue("the init method of " + bound, bound, bean.start()));
+        }
+    }
+
+    /** Then its {@code @Bean} methods may have passed the values of its fields on. */
+    private boolean isFactoryOfASingleton(String name) {
+        return Stream.of(beans.getDependentBeans(name))
+                .filter(made -> beans.containsSingleton(made) && beans.containsBeanDefinition(made))
+                .anyMatch(
+                        made -> name.equals(beans.getMergedBeanDefinition(made).getFactoryBeanName()));
     }
 
     private boolean isPrototypeOfASingleton(String name) {
@@ -192,7 +208,7 @@ final class ContextBeans {
         BoundNames bound = own.properties();
         PropertiesDefinition definition = target == null ? null : PropertiesDefinition.of(context, name, target);
         List<Updatable> targets = new ArrayList<>();
-        if (target != null && definition != null) {
+        if (target != null && definition != null && !definition.isMadeByMethod()) {
             targets.add(new PropertiesBean(definition, target, lives));
         }
         if (bound != null && (target == null || own.isMadeByMethod())) {
@@ -200,6 +216,12 @@ final class ContextBeans {
         }
         if (!own.points().isEmpty()) {
             targets.add(new ValueBean(beans, reads, name, target));
+        }
+        List<AnnotationValue> schedules = own.annotations().stream()
+                .filter(value -> value.type() == Scheduled.class)
+                .toList();
+        if (!schedules.isEmpty()) {
+            targets.add(new ScheduleCheck(beans, name, schedules));
         }
         List<UpdateRunner> updates = (RefreshScopeBean.isOne(beans, name)
                         ? Stream.of(new RefreshScopeBean(beans, reads, name, targets))

@@ -2,7 +2,6 @@ package dev.confab.spring;
 
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -66,11 +65,14 @@ final class ContextReads {
         return byName.values().stream().flatMap(BeanReads::readers);
     }
 
-    /** The beans from which that one computes values: those that its expressions name, and in the refresh scope those that it is given. */
+    /**
+     * The beans from which that one computes values: those that its expressions name, in the refresh scope those that it is given, and
+     * all that these depend on.
+     */
     Set<String> sourcesOf(String name, PropertySnapshot properties) {
-        return known(Stream.concat(
-                of(name).points().stream().flatMap(point -> point.expression().beanNames(properties).stream()),
-                RefreshScopeBean.dependencies(beans, name).stream()));
+        return withDependencies(
+                known(Stream.concat(namedBy(name, properties), RefreshScopeBean.dependencies(beans, name).stream())),
+                properties);
     }
 
     /** The beans that the expression names. */
@@ -78,14 +80,9 @@ final class ContextReads {
         return known(expression.beanNames(properties).stream());
     }
 
-    /** The readers of these beans and of their sources. */
-    Stream<PropertyReader> behind(Collection<String> names, PropertySnapshot properties) {
-        Set<String> all = new HashSet<>(names);
-        Deque<String> open = new ArrayDeque<>(names);
-        while (!open.isEmpty()) {
-            sourcesOf(open.remove(), properties).stream().filter(all::add).forEach(open::add);
-        }
-        return all.stream().map(this::of).flatMap(BeanReads::readers);
+    /** The readers of these beans and of all that they depend on. */
+    Stream<PropertyReader> behind(Set<String> names, PropertySnapshot properties) {
+        return withDependencies(names, properties).stream().map(this::of).flatMap(BeanReads::readers);
     }
 
     /** The expression, and the readers of the beans that it names. */
@@ -103,6 +100,22 @@ final class ContextReads {
                     && properties.withReferrers(List.of(name)).stream()
                             .anyMatch(reached -> tests.stream().anyMatch(test -> test.test(reached)));
         };
+    }
+
+    private Set<String> withDependencies(Set<String> names, PropertySnapshot properties) {
+        Set<String> all = new HashSet<>(names);
+        Deque<String> open = new ArrayDeque<>(names);
+        while (!open.isEmpty()) {
+            String name = open.remove();
+            known(Stream.concat(namedBy(name, properties), Stream.of(beans.getDependenciesForBean(name)))).stream()
+                    .filter(all::add)
+                    .forEach(open::add);
+        }
+        return all;
+    }
+
+    private Stream<String> namedBy(String name, PropertySnapshot properties) {
+        return of(name).points().stream().flatMap(point -> point.expression().beanNames(properties).stream());
     }
 
     /** A scoped proxy stands for its target. */

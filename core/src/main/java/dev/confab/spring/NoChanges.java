@@ -11,7 +11,7 @@ final class NoChanges implements PropertyChanges {
     public void listen(Consumer<Set<String>> listener) {}
 
     @Override
-    public void onUpdate(ChangedProperties changed, CompletableFuture<Boolean> isTaken) {}
+    public void onUpdate(CompletableFuture<Void> done) {}
 
     @Override
     public void atOneRevision(Runnable action) {

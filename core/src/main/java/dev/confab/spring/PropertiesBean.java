@@ -44,10 +44,6 @@ final class PropertiesBean implements Updatable {
 
     @Override
     public boolean update(ChangedProperties changed) {
-        if (definition.isMadeByMethod()) {
-            LOG.warn("{} keeps its values until the next start, as a @Bean method makes it: {} changed", this, changed);
-            return true;
-        }
         ChangedProperties all = missed == null ? changed : changed.and(missed);
         missed = all;
         BoundValue next = new TrialBinding(definition, bound, all, bean).run();

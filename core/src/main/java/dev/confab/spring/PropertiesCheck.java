@@ -1,12 +1,21 @@
 package dev.confab.spring;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.convert.ConversionService;
+import org.springframework.format.support.FormattingConversionService;
 
 /**
  * Checks the properties of a bean that gets them only when it is made, since a bad one would fail that. What a {@code @Bean} method makes
@@ -37,12 +46,30 @@ final class PropertiesCheck implements Updatable {
             return true;
         }
         changed.names().stream().filter(names::isPlain).forEach(unchecked::add);
-        Binder binder = Binder.get(context.getEnvironment());
+        Binder binder = binder();
         for (ConfigurationPropertyName name : unchecked) {
             binder.bind(name, Bindable.of(Objects.requireNonNull(names.typeOf(name))));
         }
         unchecked.clear();
         return true;
+    }
+
+    /** Converts as Spring Boot does for {@code @ConfigurationProperties}: the application's converters come first. */
+    private Binder binder() {
+        ConfigurableListableBeanFactory beans = context.getBeanFactory();
+        FormattingConversionService own = new FormattingConversionService();
+        ApplicationConversionService.addBeans(own, beans, ConfigurationPropertiesBinding.VALUE);
+        List<ConversionService> services = Stream.of(
+                        own, beans.getConversionService(), ApplicationConversionService.getSharedInstance())
+                .filter(Objects::nonNull)
+                .toList();
+        return new Binder(
+                ConfigurationPropertySources.get(context.getEnvironment()),
+                new PropertySourcesPlaceholdersResolver(context.getEnvironment()),
+                services,
+                beans::copyRegisteredEditorsTo,
+                null,
+                null);
     }
 
     @Override

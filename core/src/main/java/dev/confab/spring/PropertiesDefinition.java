@@ -4,8 +4,13 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.Aware;
+import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.BeanNameAware;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.support.AbstractBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBean;
@@ -85,7 +90,31 @@ record PropertiesDefinition(
                 ? BeanUtils.instantiateClass(type)
                 : beans.autowire(type, AutowireCapableBeanFactory.AUTOWIRE_CONSTRUCTOR, false);
         beans.autowireBean(blank); // it may validate itself with the help of other beans
+        makeAware(blank);
         return blank;
+    }
+
+    /** The start does so before it binds. Other post-processors, and with them init methods, are not run. */
+    private void makeAware(Object blank) {
+        if (blank instanceof BeanNameAware aware) {
+            aware.setBeanName(beanName);
+        }
+        if (blank instanceof BeanFactoryAware aware) {
+            aware.setBeanFactory(context.getBeanFactory());
+        }
+        if (blank instanceof Aware && context.getBeanFactory() instanceof AbstractBeanFactory beans) {
+            beans.getBeanPostProcessors().stream()
+                    .filter(processor ->
+                            processor.getClass().getSimpleName().equals("ApplicationContextAwareProcessor"))
+                    .forEach(processor -> processor.postProcessBeforeInitialization(blank, beanName));
+        }
+    }
+
+    /** Whether the start called {@code @PostConstruct} or the like, which may check the values or compute from them. */
+    boolean hasInitMethod() {
+        return InitializingBean.class.isAssignableFrom(type)
+                || (context.getBeanFactory().getMergedBeanDefinition(beanName) instanceof RootBeanDefinition definition
+                        && !definition.getExternallyManagedInitMethods().isEmpty());
     }
 
     /**

@@ -26,10 +26,10 @@ interface PropertyChanges {
     void atOneRevision(Runnable action);
 
     /**
-     * A bean begins to take those properties. Until the future completes the node has not applied them; it fails the future if that
+     * A bean begins to take changed properties. Until the future completes the node has not applied them; it fails the future if that
      * takes too long.
      */
-    void onUpdate(ChangedProperties changed, CompletableFuture<Boolean> isTaken);
+    void onUpdate(CompletableFuture<Void> done);
 
     /** Replaces what that owner does not take. It counts as rejected, and aborts the rollouts that brought it. */
     default void onFailures(Object owner, List<Failure> failures) {}

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.AbstractNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperties;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -19,6 +20,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperties;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.annotation.AnnotationAttributes;
 import org.springframework.core.type.AnnotatedTypeMetadata;
@@ -46,13 +48,24 @@ record PropertyCondition(ConfigurationPropertyName name, String expected, boolea
         Map<String, List<PropertyReader>> found = new LinkedHashMap<>();
         MetadataReaderFactory classes = new CachingMetadataReaderFactory(beans.getBeanClassLoader());
         ConditionEvaluationReport.get(beans).getConditionAndOutcomesBySource().forEach((source, outcomes) -> {
-            if (outcomes.stream()
-                    .anyMatch(one ->
-                            CONDITIONS.contains(one.getCondition().getClass().getSimpleName()))) {
-                found.put("the condition of " + ClassUtils.getShortName(source), read(classes, source));
+            List<PropertyReader> readers = outcomes.stream()
+                    .flatMap(outcome -> annotated(outcome.getCondition(), source))
+                    .distinct()
+                    .flatMap(element -> read(classes, element).stream())
+                    .toList();
+            if (!readers.isEmpty()) {
+                found.put("the condition of " + ClassUtils.getShortName(source), readers);
             }
         });
         return found;
+    }
+
+    /** What has the annotations of that condition: the source itself, or the member classes of a nested condition. */
+    private static Stream<String> annotated(Condition condition, String source) {
+        if (condition instanceof AbstractNestedCondition) {
+            return Stream.of(condition.getClass().getDeclaredClasses()).map(Class::getName);
+        }
+        return CONDITIONS.contains(condition.getClass().getSimpleName()) ? Stream.of(source) : Stream.empty();
     }
 
     /** @param source a class, or {@code Class#method} */

@@ -16,6 +16,7 @@ interface PropertyReader {
 
     /** Whether it would get something else now than before, because of that property, which it reads. */
     default boolean differs(ConfigurationPropertyName name, PropertySnapshot before, PropertySnapshot now) {
-        return !Objects.equals(before.value(name), now.value(name));
+        return !Objects.equals(before.value(name), now.value(name))
+                || !before.listOf(name).equals(now.listOf(name));
     }
 }

@@ -39,6 +39,10 @@ final class PropertySnapshot {
     private final Map<ConfigurationPropertyName, Set<ConfigurationPropertyName>> referrers = new HashMap<>();
     private final Set<ConfigurationPropertyName> aboveConfab = new HashSet<>();
     private final Set<ConfigurationPropertyName> variables = new HashSet<>();
+    private final Map<ConfigurationPropertyName, Elements> lists = new HashMap<>();
+
+    /** The names below a list, in the first source that has it: Spring Boot takes a list from one source only. */
+    private record Elements(String source, Set<ConfigurationPropertyName> names) {}
 
     PropertySnapshot(PropertySources sources) {
         Map<ConfigurationPropertyName, String> referring = new HashMap<>();
@@ -74,8 +78,15 @@ final class PropertySnapshot {
         if (isVariable) {
             variables.add(name);
         }
+        ConfigurationPropertyName whole = withoutIndex(name);
         if (isAbove) {
-            aboveConfab.add(withoutIndex(name));
+            aboveConfab.add(whole);
+        }
+        if (!whole.equals(name)) {
+            Elements list = lists.computeIfAbsent(whole, first -> new Elements(source.getName(), new HashSet<>()));
+            if (list.source().equals(source.getName())) {
+                list.names().add(name);
+            }
         }
         return name;
     }
@@ -112,6 +123,17 @@ final class PropertySnapshot {
     boolean isHidden(ConfigurationPropertyName name) {
         ConfigurationPropertyName whole = withoutIndex(name);
         return aboveConfab.contains(whole) || aboveConfab.contains(orVariable(whole));
+    }
+
+    /** Whether that property has a value, or one below it has. */
+    boolean has(ConfigurationPropertyName name) {
+        return text(name) != null || texts.keySet().stream().anyMatch(name::isAncestorOf);
+    }
+
+    /** The names in the list to which that property belongs; empty if it belongs to none. */
+    Set<ConfigurationPropertyName> listOf(ConfigurationPropertyName name) {
+        Elements list = lists.get(withoutIndex(name));
+        return list == null ? Set.of() : list.names();
     }
 
     /** These properties, and all that refer to one of them, also by way of others. */

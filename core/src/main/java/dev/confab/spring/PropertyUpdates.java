@@ -149,7 +149,7 @@ final class PropertyUpdates
             readers.add(LogLevels.READER);
         }
         List<PendingRestart> restarts = running.restarts()
-                .become(running.beans().pendingRestarts(), source.beans().values());
+                .update(running.beans().pendingRestarts(), source.beans().values());
         source.beans()
                 .put(
                         running,

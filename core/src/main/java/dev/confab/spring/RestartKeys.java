@@ -24,7 +24,7 @@ final class RestartKeys {
         start.values().forEach((key, value) -> layersAtStart.put(key, start.layerOf(key)));
     }
 
-    List<PendingRestart> become(Map<String, SortedSet<String>> keysByBean, LayeredValues now) {
+    List<PendingRestart> update(Map<String, SortedSet<String>> keysByBean, LayeredValues now) {
         List<PendingRestart> all = new ArrayList<>();
         keysByBean.forEach((bean, keys) -> {
             keys.forEach(key -> all.add(new PendingRestart(namespace(key, now), key, bean)));

@@ -38,9 +38,8 @@ final class UpdateRunner {
     private boolean isLate;
     private boolean isClosed;
 
-    /** @param returned completes before {@code isTaken}, so what follows from it has begun when the node hears of the end */
-    private record Update(
-            ChangedProperties changed, CompletableFuture<Void> returned, CompletableFuture<Boolean> isTaken) {}
+    /** @param returned completes before {@code done}, so what follows from it has begun when the node is notified of the end */
+    private record Update(ChangedProperties changed, CompletableFuture<Void> returned, CompletableFuture<Void> done) {}
 
     /** @param loader of the application, as the context class loader of its code */
     UpdateRunner(Updatable target, PropertyChanges changes, @Nullable ClassLoader loader) {
@@ -85,7 +84,7 @@ final class UpdateRunner {
         Update earlier = waiting;
         Update update = earlier == null
                 ? watched(changed, new CompletableFuture<>())
-                : new Update(changed.and(earlier.changed()), earlier.returned(), earlier.isTaken());
+                : new Update(changed.and(earlier.changed()), earlier.returned(), earlier.done());
         waiting = update;
         missed = missed == null ? changed : changed.and(missed);
         if (isLate) {
@@ -96,12 +95,15 @@ final class UpdateRunner {
 
     /** While the target is late the node does not wait for it. */
     private Update watched(ChangedProperties changed, CompletableFuture<Void> returned) {
-        CompletableFuture<Boolean> isTaken = new CompletableFuture<>();
+        CompletableFuture<Void> done = new CompletableFuture<>();
         if (!isLate) {
-            isTaken.exceptionally(timeout -> onLate(returned));
-            changes.onUpdate(changed, isTaken);
+            done.exceptionally(timeout -> {
+                onLate(returned);
+                return null;
+            });
+            changes.onUpdate(done);
         }
-        return new Update(changed, returned, isTaken);
+        return new Update(changed, returned, done);
     }
 
     private static void awaitBriefly(Thread thread) {
@@ -145,7 +147,7 @@ final class UpdateRunner {
         }
         onReturn(isTaken, failures);
         update.returned().complete(null);
-        update.isTaken().complete(isTaken);
+        update.done().complete(null);
     }
 
     private synchronized void onReturn(boolean isTaken, Supplier<List<Failure>> failures) {
@@ -155,7 +157,7 @@ final class UpdateRunner {
             isLate = false;
             if (next != null) { // it gets its own time
                 waiting = watched(next.changed(), next.returned());
-                next.isTaken().complete(false);
+                next.done().complete(null);
             }
         }
         report(failures.get());
@@ -165,12 +167,11 @@ final class UpdateRunner {
     }
 
     @SuppressWarnings("ReferenceEquality")
-    private synchronized boolean onLate(CompletableFuture<Void> returned) {
+    private synchronized void onLate(CompletableFuture<Void> returned) {
         if (Stream.of(running, waiting).anyMatch(open -> open != null && open.returned() == returned)) {
             isLate = true;
             reportLate();
         }
-        return false;
     }
 
     private void reportLate() {

@@ -6,7 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
  * A bean with {@code @Value}. Fields and setters get the new values. For other parameters, and for a bean that is no singleton or not made
@@ -16,14 +18,14 @@ final class ValueBean implements Updatable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ValueBean.class);
 
-    private final AutowireCapableBeanFactory beans;
+    private final ConfigurableListableBeanFactory beans;
     private final ContextReads reads;
     private final String name;
     private final @Nullable Object bean;
     private final List<ValuePoint> points;
     private final Map<ValuePoint, Failure> failures = new LinkedHashMap<>();
 
-    ValueBean(AutowireCapableBeanFactory beans, ContextReads reads, String name, @Nullable Object bean) {
+    ValueBean(ConfigurableListableBeanFactory beans, ContextReads reads, String name, @Nullable Object bean) {
         this.beans = beans;
         this.reads = reads;
         this.name = name;
@@ -53,13 +55,30 @@ final class ValueBean implements Updatable {
         return failures.isEmpty();
     }
 
-    /** An expression that calls other beans is not run just to check it. */
     private void update(ValuePoint point, PropertySnapshot properties) {
-        if (bean != null && point.isSettable()) {
+        if (bean != null && point.isSettable() && !isOverwritten(point, properties)) {
             point.set(bean, point.resolve(beans, name));
-        } else if (reads.namedBy(point.expression(), properties).isEmpty()) {
+        } else if (canCheck(point.expression(), properties)) {
             point.resolve(beans, name);
         }
+    }
+
+    /** A start binds {@code @ConfigurationProperties} after it has injected {@code @Value}. */
+    private boolean isOverwritten(ValuePoint point, PropertySnapshot properties) {
+        BoundNames bound = reads.of(name).properties();
+        if (bound == null) {
+            return false;
+        }
+        ConfigurationPropertyName property = bound.prefix().append(ChangedProperties.nameOf(point.property()));
+        return bound.typeOf(property) != null && properties.has(property);
+    }
+
+    /** An expression is not run just to check it if it calls other beans, or may use objects of a scope, such as the request. */
+    private boolean canCheck(ValueExpression expression, PropertySnapshot properties) {
+        BeanDefinition definition = beans.getMergedBeanDefinition(name);
+        return definition.isSingleton() || definition.isPrototype() || RefreshScopeBean.isOne(beans, name)
+                ? reads.namedBy(expression, properties).isEmpty()
+                : !expression.hasCode(properties);
     }
 
     @Override

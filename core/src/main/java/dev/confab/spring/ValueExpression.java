@@ -42,6 +42,10 @@ record ValueExpression(String text) implements PropertyReader {
                 || (lookups(now).anyMatch(name::equals) && PropertyReader.super.differs(name, before, now));
     }
 
+    boolean hasCode(PropertySnapshot properties) {
+        return !code(properties).isEmpty();
+    }
+
     /** The names in it that may be those of beans, as in {@code #{@app.size}} and {@code #{app.size}}. */
     Set<String> beanNames(PropertySnapshot properties) {
         return ROOT.matcher(code(properties))

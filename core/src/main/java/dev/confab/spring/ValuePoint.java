@@ -43,6 +43,12 @@ record ValuePoint(InjectionPoint point, ValueExpression expression, boolean isSe
                 beanName);
     }
 
+    /** The name of the field, or of the property that the setter sets. */
+    String property() {
+        String member = point.getMember().getName();
+        return point.getField() == null && member.startsWith("set") ? member.substring("set".length()) : member;
+    }
+
     void set(Object bean, @Nullable Object value) {
         if (point.getMember() instanceof Field field) {
             ReflectionUtils.makeAccessible(field);

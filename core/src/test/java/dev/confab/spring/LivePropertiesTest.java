@@ -248,7 +248,7 @@ final class LivePropertiesTest {
             configured.become(Map.of("app.pool.size", "11"));
 
             await().untilAsserted(() ->
-                    assertThat(log.lines()).anyMatch(line -> line.contains("Pool (app.pool) keeps its values")));
+                    assertThat(log.lines()).anyMatch(line -> line.contains("Pool (app.pool) needs a restart")));
         }
         assertThat(pool.getSize()).isEqualTo(10);
     }

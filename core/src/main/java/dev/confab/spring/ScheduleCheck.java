@@ -1,0 +1,79 @@
+package dev.confab.spring;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.format.annotation.DurationFormat;
+import org.springframework.format.datetime.standard.DurationFormatterUtils;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.support.CronExpression;
+import org.springframework.util.StringUtils;
+
+/** Parses the properties of a bean's {@code @Scheduled} methods as the next start will. Spring uses no converter for them. */
+final class ScheduleCheck implements Updatable {
+
+    private final ConfigurableBeanFactory beans;
+    private final String name;
+    private final List<AnnotationValue> values;
+    private final Map<AnnotationValue, Failure> failures = new LinkedHashMap<>();
+
+    ScheduleCheck(ConfigurableBeanFactory beans, String name, List<AnnotationValue> values) {
+        this.beans = beans;
+        this.name = name;
+        this.values = values;
+    }
+
+    @Override
+    public boolean isTouchedBy(ChangedProperties changed) {
+        return values.stream().anyMatch(value -> value.expression().isTouchedBy(changed));
+    }
+
+    /** An expression is not run just to check it. */
+    @Override
+    public boolean update(ChangedProperties changed) {
+        for (AnnotationValue value : values) {
+            ValueExpression expression = value.expression();
+            if (expression.isTouchedBy(changed)) {
+                failures.remove(value);
+                if (!expression.hasCode(changed.snapshot())) {
+                    check(value);
+                }
+            }
+        }
+        return failures.isEmpty();
+    }
+
+    private void check(AnnotationValue value) {
+        String expected = "a value for its placeholder";
+        try {
+            String text = beans.resolveEmbeddedValue(value.expression().text());
+            if (text == null || text.isEmpty()) {
+                return;
+            }
+            if (value.attribute().equals("cron") && !text.equals(Scheduled.CRON_DISABLED)) {
+                expected = "a cron expression of six fields";
+                CronExpression.parse(text);
+            } else if (value.attribute().equals("zone")) {
+                expected = "a time zone, such as Europe/Paris";
+                StringUtils.parseTimeZoneString(text);
+            } else if (value.attribute().endsWith("String")) {
+                expected = "a duration in whole units, such as 1500ms";
+                DurationFormatterUtils.detectAndParse(text, DurationFormat.Unit.MILLIS);
+            }
+        } catch (RuntimeException e) {
+            failures.put(
+                    value, new Failure(value.expression()::isTouchedBy, value.attribute() + ": expected " + expected));
+        }
+    }
+
+    @Override
+    public List<Failure> failures() {
+        return List.copyOf(failures.values());
+    }
+
+    @Override
+    public String toString() {
+        return "@Scheduled of " + name;
+    }
+}
