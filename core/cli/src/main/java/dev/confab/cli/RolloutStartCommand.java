@@ -68,12 +68,6 @@ final class RolloutStartCommand extends ClusterCommand {
     @Option(names = "--preview", description = "Show what would happen and write nothing.")
     private boolean isPreview;
 
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Accepted as by other commands; this one never asks.")
-    @SuppressWarnings("UnusedVariable")
-    private boolean isApproved;
-
     @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 

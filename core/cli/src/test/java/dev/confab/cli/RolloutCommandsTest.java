@@ -109,8 +109,7 @@ final class RolloutCommandsTest {
 
     @Test
     void shouldPrintThePlanBesideTheIdOfAStart() {
-        ShopCluster.Ended started =
-                shop.run("rollout", "start", "gray/plan", "a=1", "--requests", "--steps", "10%", "--yes");
+        ShopCluster.Ended started = shop.run("rollout", "start", "gray/plan", "a=1", "--requests", "--steps", "10%");
 
         assertThat(started.out()).matches("r\\d+\n");
         assertThat(started.err()).contains("step 1: 10%", "confab rollout abort " + started.out());
