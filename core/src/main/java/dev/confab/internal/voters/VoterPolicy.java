@@ -135,7 +135,7 @@ record VoterPolicy(int target, Duration patience) {
     }
 
     /** Whether a newcomer is catching up, and is not late. */
-    static boolean isSeating(Situation now) {
+    static boolean isNewcomerCatchingUp(Situation now) {
         return newcomer(now)
                 .filter(id -> !now.caughtUp().contains(id) && !now.late().contains(id))
                 .isPresent();

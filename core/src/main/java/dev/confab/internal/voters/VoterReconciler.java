@@ -109,7 +109,7 @@ final class VoterReconciler {
         Voters voters = ledger.voters();
         waiting.settle(voters, nowNanos);
         VoterPolicy.Situation situation = situation(ledger, voters, nowNanos);
-        shortage.look(policy.get(), situation, nowNanos);
+        shortage.check(policy.get(), situation, nowNanos);
         Optional<VoterChange> next = policy.get().next(situation);
         if (next.isPresent()) {
             next.map(VoterChange::id).filter(situation.late()::contains).ifPresent(id -> giveUp(id, nowNanos));

@@ -21,7 +21,7 @@ final class VoterShortage {
     /** How long it may last unreported: a node that starts needs the state and an invitation before it votes. */
     static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
 
-    /** How many nodes are asked with one look. */
+    /** How many nodes are asked in one check. */
     static final int QUESTIONS_MAX = 32;
 
     private static final int NAMED_MAX = 5;
@@ -48,7 +48,7 @@ final class VoterShortage {
         objections.compute(node, (id, before) -> objection.orElse(null));
     }
 
-    void look(VoterPolicy policy, VoterPolicy.Situation now, long nowNanos) {
+    void check(VoterPolicy policy, VoterPolicy.Situation now, long nowNanos) {
         List<VoterPolicy.Peer> spare = VoterPolicy.spare(now);
         if (!policy.couldGrow(now, spare)) {
             clear();
@@ -56,14 +56,14 @@ final class VoterShortage {
         }
         ask(spare, nowNanos);
         List<VoterPolicy.Peer> able = spare.stream().filter(this::isAble).toList();
-        if (!policy.couldGrow(now, able) || VoterPolicy.isSeating(now)) {
+        if (!policy.couldGrow(now, able) || VoterPolicy.isNewcomerCatchingUp(now)) {
             sinceNanos = null;
             text = null;
         } else if (sinceNanos == null) {
             sinceNanos = nowNanos;
         } else if (nowNanos - sinceNanos >= GRACE_PERIOD.toNanos()) {
             text = "the cluster has " + policy.countLiving(now) + " of " + policy.target()
-                    + " wanted voters, so fewer failures stop writes; these nodes could vote and do not: "
+                    + " wanted voters, so it tolerates fewer failures; these nodes could vote but do not: "
                     + describe(able, now);
         }
     }

@@ -25,15 +25,21 @@ public final class BatchFactory {
         return writer.toBytes();
     }
 
-    static int partCount(byte[] encoded) {
+    /** How many parts a request of those bytes needs. */
+    public static int partCount(byte[] encoded) {
         return (encoded.length + CommandBatcher.PART_BYTES - 1) / CommandBatcher.PART_BYTES;
     }
 
     /** Appends one part of a request, whose bytes are {@code encoded}. */
     static void writePart(WireWriter writer, Request request, byte[] encoded, int index) {
-        int from = index * CommandBatcher.PART_BYTES;
+        RequestCodec.writePart(writer, part(request, encoded, index, partCount(encoded)));
+    }
+
+    /** One of {@code count} parts of a request. Those beyond {@link #partCount} are empty. */
+    public static BatchItem.Part part(Request request, byte[] encoded, int index, int count) {
+        int from = Math.min(encoded.length, index * CommandBatcher.PART_BYTES);
         byte[] chunk = Arrays.copyOfRange(encoded, from, Math.min(encoded.length, from + CommandBatcher.PART_BYTES));
-        int rules = request.command().rules();
-        RequestCodec.writePart(writer, new BatchItem.Part(request.id(), index, partCount(encoded), chunk, rules));
+        return new BatchItem.Part(
+                request.id(), index, count, chunk, request.command().rules());
     }
 }

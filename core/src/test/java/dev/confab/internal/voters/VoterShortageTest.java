@@ -98,7 +98,7 @@ final class VoterShortageTest {
                 FakeLedger.id("a"), voters, Duration.ZERO, Set.of(), late, peers, Set.of(), Set.of(), inRollouts, "");
         for (int i = 0; i < time.toSeconds(); i++) {
             nowNanos += Duration.ofSeconds(1).toNanos();
-            shortage.look(POLICY, now, nowNanos);
+            shortage.check(POLICY, now, nowNanos);
         }
         return shortage.text();
     }

@@ -51,7 +51,6 @@ final class CommandCodec {
 
     private static final int TEXT_BYTES_MAX = (int) Limit.STORE_BYTES.byDefault();
     private static final int COUNT_MAX = 10_000_000;
-    private static final int ROLLOUT_TEXT_BYTES_MAX = RolloutText.BYTES_MAX;
 
     private CommandCodec() {}
 
@@ -162,21 +161,21 @@ final class CommandCodec {
     }
 
     private static Command readStartRollout(WireReader reader) {
-        RolloutPlan plan = RolloutText.plan(reader.readString(ROLLOUT_TEXT_BYTES_MAX));
+        RolloutPlan plan = RolloutText.plan(reader.readString(RolloutText.BYTES_MAX));
         return new Command.StartRollout(plan, readOperations(reader), reader.readBoolean());
     }
 
     private static Command readControlRollout(WireReader reader) {
         String id = reader.readString(TEXT_BYTES_MAX);
-        RolloutAction action = RolloutAction.valueOf(reader.readString(ROLLOUT_TEXT_BYTES_MAX));
-        return new Command.ControlRollout(id, action, reader.readVarLong(), reader.readString(ROLLOUT_TEXT_BYTES_MAX));
+        RolloutAction action = RolloutAction.valueOf(reader.readString(RolloutText.BYTES_MAX));
+        return new Command.ControlRollout(id, action, reader.readVarLong(), reader.readString(RolloutText.BYTES_MAX));
     }
 
     private static Command readAdmitNodes(WireReader reader) {
         return new Command.AdmitNodes(
                 reader.readString(TEXT_BYTES_MAX),
                 reader.readVarLong(),
-                RolloutText.admission(reader.readString(ROLLOUT_TEXT_BYTES_MAX)));
+                RolloutText.admission(reader.readString(RolloutText.BYTES_MAX)));
     }
 
     private static Command readRecover(WireReader reader) {
