@@ -40,9 +40,9 @@ record NodeReport(long start, boolean canVote, Role role, boolean hasCheck, Map<
      * @param wellNanos for how long it has had the candidates and passed its checks; negative if it has not applied them
      * @param servedStep the last step at which it stayed well for the observation time after a request read a candidate
      * @param fault what went wrong; empty if nothing did
-     * @param delay why it does not count as well at present; empty if it does, or does not say
+     * @param pendingReason why it does not count as well at present; empty if it does, or does not say
      */
-    record Finding(KeyUse keys, long wellNanos, int servedStep, String fault, String delay) {
+    record Finding(KeyUse keys, long wellNanos, int servedStep, String fault, String pendingReason) {
 
         static final long NOT_APPLIED = -1;
 
@@ -74,7 +74,7 @@ record NodeReport(long start, boolean canVote, Role role, boolean hasCheck, Map<
                 .writeBoolean(hasCheck);
         byRollout.forEach((id, finding) -> writer.writeBytes(finding.keys.read().toByteArray())
                 .writeBytes(finding.keys.needingRestart().toByteArray())
-                .writeString(finding.delay));
+                .writeString(finding.pendingReason));
         return writer.toBytes();
     }
 

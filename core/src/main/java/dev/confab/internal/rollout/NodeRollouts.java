@@ -200,7 +200,9 @@ public final class NodeRollouts implements Steppable {
 
     private NodeReport.Finding finding(State stable, RolloutRecord rollout) {
         KeyUse keys = KeyUse.of(reads, RolloutKeys.of(stable, rollout));
-        return trials.find(rollout.id()).map(trial -> trial.finding(keys)).orElse(NodeReport.Finding.without(keys));
+        Optional<Trial> trial = trials.find(rollout.id());
+        trial.ifPresent(open -> open.onKeyUse(keys));
+        return trial.map(open -> open.finding(keys)).orElse(NodeReport.Finding.without(keys));
     }
 
     private NodeReport.Role role() {

@@ -58,7 +58,7 @@ final class StepEvidence {
             return Optional.of("node " + run.id() + " does not answer");
         }
         return Optional.of("node " + run.id() + " has not applied the candidates for long enough"
-                + (finding.delay().isEmpty() ? "" : ": " + finding.delay()));
+                + (finding.pendingReason().isEmpty() ? "" : ": " + finding.pendingReason()));
     }
 
     private Optional<String> missingRequest() {

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** This node's experience with the candidates of one rollout. Changed on the node loop, but for {@link #fail} and {@link #finding}; read on any thread. */
+/** This node's experience with the candidates of one rollout. Changed on the node loop, but for {@link #fail} and {@link #onKeyUse}; read on any thread. */
 final class Trial {
 
     static final int FAULT_CHARS_MAX = 500;
@@ -40,7 +40,7 @@ final class Trial {
     private volatile Phase phase;
     private volatile long wellNanos = NodeReport.Finding.NOT_APPLIED;
     private volatile int servedStep;
-    private volatile String delay = "";
+    private volatile String pendingReason = "";
     private volatile boolean isRead;
     private int servingStep;
     private long servingNanos;
@@ -102,15 +102,15 @@ final class Trial {
         } else if (fault.get() != null) {
             enter(Phase.UNWELL, nowNanos);
         } else {
-            delay = isStarted ? delay(hasTold) : "its application is still starting";
-            if (delay.isEmpty()) {
+            pendingReason = isStarted ? pendingReason(hasTold) : "its application is still starting";
+            if (pendingReason.isEmpty()) {
                 stayWell(checks, nowNanos);
             }
         }
     }
 
     /** Asked each time: a listener that is added later may block. */
-    private String delay(LongPredicate hasTold) {
+    private String pendingReason(LongPredicate hasTold) {
         return hasTold.test(takenRevision)
                 ? baseline.stillFailing()
                         .map(name ->
@@ -143,12 +143,15 @@ final class Trial {
         phaseNanos = nowNanos;
     }
 
-    /** Also takes note of whether this node reads the keys. If not, its checks say nothing about a rollout for requests. */
-    NodeReport.Finding finding(KeyUse keys) {
+    /** Until this node reads one of the keys, its checks say nothing about a rollout for requests. */
+    void onKeyUse(KeyUse keys) {
         if (!keys.read().isEmpty()) {
             isRead = true;
         }
-        return new NodeReport.Finding(keys, wellNanos, servedStep, fault(), delay);
+    }
+
+    NodeReport.Finding finding(KeyUse keys) {
+        return new NodeReport.Finding(keys, wellNanos, servedStep, fault(), pendingReason);
     }
 
     /** What went wrong, in this run of the node or the last; empty if nothing did. */

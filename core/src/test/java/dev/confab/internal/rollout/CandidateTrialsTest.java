@@ -219,7 +219,7 @@ final class CandidateTrialsTest {
         checks.add("db", () -> isHealthy);
         run(5);
         assertThat(finding().wellNanos()).isNegative();
-        assertThat(finding().delay()).contains("still starting");
+        assertThat(finding().pendingReason()).contains("still starting");
 
         isHealthy = true;
         run(1);
@@ -238,7 +238,7 @@ final class CandidateTrialsTest {
         assertThat(hasCandidate()).isTrue();
         assertThat(finding().fault()).isEmpty();
         assertThat(finding().wellNanos()).isNegative();
-        assertThat(finding().delay()).isEqualTo("check errors failed before the rollout, and still does");
+        assertThat(finding().pendingReason()).isEqualTo("check errors failed before the rollout, and still does");
 
         isHealthy = true;
         run(3);
@@ -270,7 +270,7 @@ final class CandidateTrialsTest {
         run(5);
         assertThat(finding().fault()).isEmpty();
 
-        trial().finding(SimulatedRollout.READS_BOTH);
+        trial().onKeyUse(SimulatedRollout.READS_BOTH);
         run(2);
 
         assertThat(finding().fault()).isEqualTo("check errors failed");

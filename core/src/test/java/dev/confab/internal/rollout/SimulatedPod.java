@@ -163,6 +163,10 @@ final class SimulatedPod {
 
     NodeReport.Finding finding() {
         KeyUse use = isReady() ? spec.use() : KeyUse.NONE;
-        return trial == null ? NodeReport.Finding.without(use) : trial.finding(use);
+        if (trial == null) {
+            return NodeReport.Finding.without(use);
+        }
+        trial.onKeyUse(use);
+        return trial.finding(use);
     }
 }
