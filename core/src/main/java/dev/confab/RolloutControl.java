@@ -1,5 +1,6 @@
 package dev.confab;
 
+import dev.confab.internal.rollout.ManualPause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.NameRules;
 import dev.confab.internal.state.rollout.RolloutAction;
@@ -65,7 +66,10 @@ public final class RolloutControl {
 
     /** Holds it at its step. The leader still aborts it if a node is unwell. */
     public CompletableFuture<Outcome> pause() {
-        return write(RolloutAction.PAUSE);
+        ManualPause pause = new ManualPause(
+                action -> context.write(Command.ControlRollout.byHand(id, action)),
+                () -> context.node().rollouts().statuses().recordOf(id));
+        return context.node().calls().answer(pause::run);
     }
 
     /** Lets the leader replace nodes that have left, observe the step again, and go on. */

@@ -180,6 +180,16 @@ final class RolloutTest {
         assertThat(rollout.preview().plan()).singleElement().asString().contains("could not be asked");
     }
 
+    @Test
+    void shouldWriteNothingToPauseAPausedRollout() {
+        RolloutControl control = confab.rollout(rollout("a", "2").start().join());
+
+        Outcome first = control.pause().join();
+
+        assertThat(first).isInstanceOf(Outcome.Committed.class);
+        assertThat(control.pause().join()).isEqualTo(new Outcome.Unchanged(first.revision()));
+    }
+
     private Rollout rollout(String key, String value) {
         return confab.rollout().put("app", key, value).to(Audience.requests()).steps(Step.percent(100));
     }

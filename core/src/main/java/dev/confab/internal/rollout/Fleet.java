@@ -28,7 +28,7 @@ final class Fleet {
     private final Map<String, NodeRun> lastNewNameByApplication = new HashMap<>();
     private final Departures departures;
     private RolloutRecord rollout;
-    private boolean hasLooked;
+    private boolean isFirstRound = true;
     private boolean isLeading;
     private long nowNanos;
     private long changedNanos;
@@ -38,15 +38,15 @@ final class Fleet {
         this.departures = new Departures(rollout.plan().observation());
     }
 
-    void see(RolloutRecord latest, Round round) {
+    void onRound(RolloutRecord latest, Round round) {
         rollout = latest;
         nowNanos = round.nowNanos();
         isLeading = round.ledTerm() > 0;
         runs.keySet().removeIf(node -> !isInAudience(round.nodes().get(node)));
         round.nodes().values().stream()
                 .filter(this::isInAudience)
-                .forEach(node -> see(node, round.left().contains(node.id())));
-        hasLooked = true;
+                .forEach(node -> update(node, round.left().contains(node.id())));
+        isFirstRound = false;
         departures.onRound(holders(), nowNanos);
     }
 
@@ -54,7 +54,7 @@ final class Fleet {
         return node != null && NodeAudience.matches(rollout.plan().audience(), node);
     }
 
-    private void see(Member node, boolean hasLeft) {
+    private void update(Member node, boolean hasLeft) {
         NodeRun run = runs.get(node.id());
         if (run != null && !run.hasEnded && hasLeft && !node.state().isGone()) {
             follow(run, run.member.as(MemberState.LEFT));
@@ -69,8 +69,8 @@ final class Fleet {
 
     /** A node that is first seen when it has left had a run too short for a round. One that is first seen dead died earlier. */
     private NodeRun begin(Member node) {
-        boolean isPast = node.state() == MemberState.DEAD || (!hasLooked && node.state() == MemberState.LEFT);
-        NodeRun run = new NodeRun(node, hasLooked, nowNanos);
+        boolean isPast = node.state() == MemberState.DEAD || (isFirstRound && node.state() == MemberState.LEFT);
+        NodeRun run = new NodeRun(node, !isFirstRound, nowNanos);
         NodeRun last = runs.put(node.id(), run);
         if (last != null) {
             run.everRead.or(last.everRead);
@@ -80,7 +80,7 @@ final class Fleet {
         if (!isPast && NodeAudience.includes(rollout, node)) {
             run.take(nowNanos);
         }
-        if (!hasLooked) {
+        if (isFirstRound) {
             run.wellSinceNanos -= Trial.PROBATION_NANOS_MAX; // it took the candidates before this voter started
         } else if (!isPast) {
             departures.onJoined(run);
@@ -130,11 +130,11 @@ final class Fleet {
         }
     }
 
-    void hear(Reports reports, Readers readers) {
+    void onReports(Reports reports, Readers readers) {
         for (NodeRun run : living().toList()) {
             NodeReport report = reports.byNode().get(run.id());
             if (report != null) {
-                hear(runOf(run, report), report, readers.readBy(run.id(), reports));
+                onReport(runOf(run, report), report, readers.readBy(run.id(), reports));
             } else if (reports.outdated().contains(run.id())) {
                 run.isUnaffected = true;
             }
@@ -151,7 +151,7 @@ final class Fleet {
         return begin(known.member.as(MemberState.ALIVE));
     }
 
-    private void hear(NodeRun run, NodeReport report, BitSet reads) {
+    private void onReport(NodeRun run, NodeReport report, BitSet reads) {
         NodeReport.Finding finding = report.about(rollout.id()).orElse(NodeReport.Finding.without(KeyUse.NONE));
         run.start = report.start();
         run.wellSinceNanos = nowNanos - Math.max(0, finding.wellNanos());

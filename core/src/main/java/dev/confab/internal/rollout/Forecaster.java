@@ -67,8 +67,8 @@ final class Forecaster {
         readers.learn(nodes, reports);
         Fleet fleet = new Fleet(rollout);
         Map<PeerId, Member> byId = nodes.stream().collect(Collectors.toMap(Member::id, node -> node));
-        fleet.see(rollout, new Round(0, 0, byId, Set.of(), 0));
-        fleet.hear(reports, readers);
+        fleet.onRound(rollout, new Round(0, 0, byId, Set.of(), 0));
+        fleet.onReports(reports, readers);
         long audience =
                 fleet.living().filter(run -> reports.hasAnswered(run.id())).count();
         if (audience == 0) {
@@ -84,7 +84,7 @@ final class Forecaster {
                     "before the first step",
                     "no node can try it, since the leader and a majority of the voters never do; add a node, or promote it by hand");
         }
-        readers.warning().ifPresent(warnings::add);
+        readersWarning(readers, reports).ifPresent(warnings::add);
         PeerId leader = voters.leader();
         if (leader != null && reports.hasAnswered(leader) && reports.role(leader) == NodeReport.Role.UNKNOWN) {
             warnings.add("the leader runs release 0.2.0, which may choose nodes that do not read the keys");
@@ -92,6 +92,18 @@ final class Forecaster {
         long readerCount = fleet.living().filter(run -> !run.reads.isEmpty()).count();
         return runSteps(new StepPlanner(rollout, fleet, readers, reports, voters), audience, readerCount)
                 .orElseGet(() -> promotion(""));
+    }
+
+    /** Release 0.2.0 reports its readers only for rollouts that have started. */
+    private Optional<String> readersWarning(Readers readers, Reports reports) {
+        long older = reports.byNode().values().stream()
+                .filter(report -> report.role() == NodeReport.Role.UNKNOWN)
+                .count();
+        return older == 0 || readers.unread().isEmpty()
+                ? readers.warning()
+                : Optional.of("it is unknown who reads " + keys.describe(readers.unread())
+                        + ": no newer node reports it, and " + Wording.nodes(older)
+                        + " of release 0.2.0 cannot say before the start");
     }
 
     /** Returns where it would stall. */

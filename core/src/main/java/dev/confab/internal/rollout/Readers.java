@@ -75,7 +75,8 @@ final class Readers {
                         + (isAnyChecked ? ", so only checks can notice a bad value" : ""));
     }
 
-    private BitSet unread() {
+    /** Returns the keys without a known reader, in a new set. */
+    BitSet unread() {
         BitSet unread = keys.all();
         unread.andNot(read);
         unread.andNot(reachedOnOlderNodes);

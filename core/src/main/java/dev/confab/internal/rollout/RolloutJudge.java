@@ -63,16 +63,16 @@ final class RolloutJudge {
         if (isNextStep) {
             fleet.departures().onNextStep();
         }
-        fleet.see(latest, next);
+        fleet.onRound(latest, next);
         if (beginsAgain) {
             sinceNanos = next.nowNanos();
             fleet.observeAgain();
         }
-        needsOtherHolders = !latest.isForRequests() && (isStepRequested() || areHoldersOff());
+        needsOtherHolders = !latest.isForRequests() && (isStepRequested() || hasWrongHolders());
     }
 
     /** Whether there are too few or too many, or a key has none of its readers among them. */
-    private boolean areHoldersOff() {
+    private boolean hasWrongHolders() {
         List<NodeRun> restarting = fleet.restarting();
         List<NodeRun> places =
                 Stream.concat(fleet.holders().stream(), restarting.stream()).toList();
@@ -93,7 +93,7 @@ final class RolloutJudge {
 
     Optional<Command> decide(Reports reports, VoterRisk voters) {
         readers.learn(round.nodes().values(), reports);
-        fleet.hear(reports, readers);
+        fleet.onReports(reports, readers);
         Optional<String> fault = fault(reports);
         if (fault.isPresent()) {
             return control(RolloutAction.ABORT, fault.get());
@@ -200,7 +200,8 @@ final class RolloutJudge {
         return round.rules() >= Rules.REPLACING_HOLDERS && rollout.progress().step() > 0;
     }
 
-    private static boolean isRunning(RolloutRecord rollout) {
+    /** Also while the leader has paused it only to replace holders. */
+    static boolean isRunning(RolloutRecord rollout) {
         return rollout.progress().phase() == RolloutPhase.RUNNING
                 || rollout.progress().note().equals(REPLACING);
     }

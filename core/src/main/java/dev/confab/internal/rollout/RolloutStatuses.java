@@ -53,6 +53,11 @@ public final class RolloutStatuses {
         return status(state, require(state, id));
     }
 
+    /** As {@link #of}, without what the nodes have. */
+    public RolloutRecord recordOf(String id) {
+        return require(replica.state(), id);
+    }
+
     static RolloutRecord require(State state, String id) {
         return Rollouts.find(state, id).orElseThrow(() -> new RolloutException(RolloutCommands.unknown(id)));
     }

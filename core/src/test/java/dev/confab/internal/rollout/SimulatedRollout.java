@@ -205,8 +205,10 @@ final class SimulatedRollout {
                 NodeReport.Role.FOLLOWER,
                 withCheck.contains(node),
                 Map.of(id, findings.apply(node, well)));
-        return ofRelease020.contains(node)
-                ? new NodeReport(report.start(), report.canVote(), NodeReport.Role.UNKNOWN, false, report.byRollout())
-                : NodeReport.decode(report.encode());
+        if (ofRelease020.contains(node)) {
+            Map<String, NodeReport.Finding> started = id.equals(NodeReport.PREVIEW) ? Map.of() : report.byRollout();
+            return new NodeReport(report.start(), report.canVote(), NodeReport.Role.UNKNOWN, false, started);
+        }
+        return NodeReport.decode(report.encode());
     }
 }
