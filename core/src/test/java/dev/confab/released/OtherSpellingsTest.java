@@ -272,6 +272,24 @@ final class OtherSpellingsTest {
             assertThat(schema.breaches()).isEmpty();
         }
 
+        @Test
+        void shouldRefuseWhatATypeAcceptsAndNobodyReads() {
+            Rule uri = Rule.parse("url", "type=uri");
+            map.put("url", "http://").join();
+            assertRefused("url", schema.set(uri));
+            schema.force().set(uri, Rule.parse("size", "type=integer")).join();
+
+            schema.set(uri, Rule.parse("*.url", "type=uri")).join();
+
+            assertThat(schema.breaches()).extracting(Violation::key).containsExactly("url");
+            assertRefused("url", map.put("url", "http://["));
+            assertRefused("url", map.put("url", "no uri"));
+            assertRefused("db.URL", map.put("db.URL", "a:b#c#d"));
+            assertRefused("url", rollout("url", "http://[").start());
+            assertRefused("size", map.put("size", "1\u0000"));
+            map.put("url", " http://[::1]:80/a?b[0]=c\n").join();
+        }
+
         Rollout rollout(String key, String value) {
             return confab.rollout()
                     .put(map.name(), key, value)

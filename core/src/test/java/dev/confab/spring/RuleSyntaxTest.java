@@ -3,11 +3,11 @@ package dev.confab.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.internal.schema.UnreadableValues;
 import dev.confab.schema.ValueKind;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
@@ -23,6 +23,8 @@ import org.springframework.beans.TypeConverter;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.boot.convert.DataSizeUnit;
 import org.springframework.boot.convert.DurationUnit;
@@ -103,9 +105,10 @@ final class RuleSyntaxTest {
                 ValueKind.DECIMAL, List.of(BigDecimal.class, double.class),
                 ValueKind.BOOLEAN, List.of(boolean.class),
                 ValueKind.URI, List.of(URI.class));
-        String[] parts = ("0|1|07|9000000|.|.5|-|+| |\t|\n|e|E2|ns|\u00b5s|ms|s|m|h|d|P|pt|T|D|H|S|b|kB|MiB|TB|gib"
-                        + "|true|FALSE|http://|a:|/|?|#|%20|@|[|]|:")
-                .split("\\|", -1);
+        String[] parts =
+                ("0|1|07|9000000|.|.5|-|+| |\t|\n|\u0001|\u001f|e|E2|ns|\u00b5s|ms|s|m|h|d|P|pt|T|D|H|S|b|kB|MiB|TB|gib"
+                                + "|true|FALSE|http://|a:|/|?|#|%20|@|[|]|:")
+                        .split("\\|", -1);
         Random random = new Random(1);
         try (ConfigurableApplicationContext context = Application.inMemory(Beans.class)) {
             TypeConverter converter = context.getBeanFactory().getTypeConverter();
@@ -115,10 +118,17 @@ final class RuleSyntaxTest {
                         .limit(1 + random.nextInt(5))
                         .reduce("", String::concat);
                 types.forEach((kind, readers) -> {
-                    if (kind.accepts(text) && (kind != ValueKind.URI || isUri(text))) {
+                    if (kind.accepts(text) && !UnreadableValues.contains(kind, text)) {
                         tried.add(kind);
-                        readers.forEach(type -> assertThat((Object) converter.convertIfNecessary(text, type))
-                                .isNotNull());
+                        Binder binder = new Binder(
+                                List.of(new MapConfigurationPropertySource(Map.of("key", text))),
+                                null,
+                                context.getEnvironment().getConversionService());
+                        for (Class<?> type : readers) {
+                            assertThat((Object) converter.convertIfNecessary(text, type))
+                                    .isNotNull();
+                            assertThat(binder.bind("key", type).isBound()).isTrue();
+                        }
                     }
                 });
             }
@@ -130,14 +140,5 @@ final class RuleSyntaxTest {
     void shouldStillRefuseWhatNeitherReads() {
         assertThatThrownBy(() -> Application.inMemory(Beans.class, "--timeout=30m1h"))
                 .hasRootCauseMessage("'30m1h' is not a valid duration");
-    }
-
-    /** The rule looks at the characters only, and no {@link URI} stands for {@code http://}. */
-    private static boolean isUri(String text) {
-        try {
-            return new URI(text.trim()).isAbsolute();
-        } catch (URISyntaxException e) {
-            return false;
-        }
     }
 }

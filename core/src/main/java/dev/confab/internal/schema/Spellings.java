@@ -4,7 +4,7 @@ package dev.confab.internal.schema;
 public enum Spellings {
     /** Only as the rule writes them: what voters check before version 4 of the cluster's rules. */
     EXACT,
-    /** All but those: what the writing node adds until then. */
+    /** All but those, and {@link UnreadableValues} in any spelling: what the writing node adds until then. */
     OTHERS,
     ALL;
 

@@ -59,7 +59,7 @@ public final class ValueChecks {
                 changedByFolded.computeIfAbsent(folded, any -> new TreeSet<>()).add(key);
             }
         }
-        keys.forEach(key -> schema.rulesFor(key, spellings).forEach(rule -> check(rule, key)));
+        keys.forEach(key -> schema.rulesFor(key, Spellings.ALL).forEach(rule -> check(rule, key, spellings)));
         Set<CrossRule> comparisons = new LinkedHashSet<>();
         named.forEach(
                 (key, folded) -> schema.comparisonsOf(folded).forEach(rule -> addComparisons(rule, key, comparisons)));
@@ -82,8 +82,8 @@ public final class ValueChecks {
                     .forEach(this::compare);
         } else if (rule instanceof KeyRule ofKeys) {
             for (String key : ofKeys.isPattern() ? keys : present(rule.target())) {
-                if (schema.covers(ofKeys, key, checked)) {
-                    check(ofKeys, key);
+                if (schema.covers(ofKeys, key, Spellings.ALL)) {
+                    check(ofKeys, key, checked);
                 }
             }
             if (checked != Spellings.OTHERS) {
@@ -92,8 +92,18 @@ public final class ValueChecks {
         }
     }
 
-    private void check(KeyRule rule, String key) {
+    private void check(KeyRule rule, String key, Spellings checked) {
         String value = values.byKey().apply(key);
+        if (checked != Spellings.EXACT && value != null && UnreadableValues.contains(rule.type(), value)) {
+            found.add(Violation.of(
+                    values.namespace(), key, rule.target(), rule.type().expected(), value));
+        }
+        if (checked.includes(rule.isAbout(key))) {
+            checkByRule(rule, key, value);
+        }
+    }
+
+    private void checkByRule(KeyRule rule, String key, @Nullable String value) {
         if (value == null) {
             checkRequired(rule);
         } else if (rule.isAbout(key)) {

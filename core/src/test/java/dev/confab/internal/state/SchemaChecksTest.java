@@ -103,6 +103,19 @@ class SchemaChecksTest {
     }
 
     @Test
+    void shouldRefuseUnreadableValuesFromTheFourthRulesOn() {
+        rule("url", "type=uri");
+        client.send(new Command.UpgradeRules(3));
+        assertThat(client.put("url", "http://").commit()).isNotNull();
+
+        client.send(new Command.UpgradeRules(4));
+
+        assertThat(violations(client.put("url", "http://[")))
+                .extracting(Violation::key)
+                .containsExactly("url");
+    }
+
+    @Test
     void shouldCompareAValueWithALimitedNumberOfSpellings() {
         client.send(new Command.UpgradeRules(4));
         rule("rule:pool", "min <= max");
