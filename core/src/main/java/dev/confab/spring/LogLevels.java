@@ -15,14 +15,18 @@ import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBindHandler;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggerConfiguration;
 import org.springframework.boot.logging.LoggerGroup;
 import org.springframework.boot.logging.LoggerGroups;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.core.ResolvableType;
-import org.springframework.core.env.Environment;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MutablePropertySources;
 
 /**
  * Sets the levels of loggers and of groups of loggers when {@code logging.level.*} changes, and only those: others may have been set by
@@ -33,23 +37,40 @@ final class LogLevels implements Updatable {
     private static final Logger LOG = LoggerFactory.getLogger(LogLevels.class);
     private static final ConfigurationPropertyName LEVEL = ConfigurationPropertyName.of("logging.level");
     private static final ConfigurationPropertyName GROUP = ConfigurationPropertyName.of("logging.group");
+    private static final Bindable<Map<String, LogLevel>> LEVELS = Bindable.mapOf(String.class, LogLevel.class);
 
     static final PropertyReader READER = properties -> name -> LEVEL.isAncestorOf(name) || GROUP.isAncestorOf(name);
 
-    private final Environment environment;
+    private final ConfigurableEnvironment environment;
     private final LoggingSystem system;
     private final LoggerGroups groups;
     private final Map<String, List<String>> groupsAtStart = new HashMap<>();
-    private final Map<String, Optional<LogLevel>> before = new HashMap<>(); // of each logger that was set here
+    private final Map<String, Optional<LogLevel>> before = new HashMap<>(); // of each logger that properties have set
     private final List<Failure> failures = new ArrayList<>();
     private Map<String, LogLevel> present = Map.of(); // by logger or group
-    private Map<String, LogLevel> presentByLogger = Map.of();
+    private Map<String, LogLevel> presentByLogger = new HashMap<>();
 
-    LogLevels(Environment environment, LoggingSystem system, LoggerGroups groups) {
+    LogLevels(ConfigurableEnvironment environment, LoggingSystem system, LoggerGroups groups) {
         this.environment = environment;
         this.system = system;
         this.groups = groups;
         groups.forEach(group -> groupsAtStart.put(group.getName(), group.getMembers()));
+        adoptLevelsOfBoot();
+    }
+
+    /** Boot has set the levels of the other sources before there was a node. What those loggers had before is not known. */
+    private void adoptLevelsOfBoot() {
+        MutablePropertySources others = new MutablePropertySources(environment.getPropertySources());
+        others.remove(ConfabPropertySource.NAME);
+        present = new Binder(ConfigurationPropertySources.from(others), new PropertySourcesPlaceholdersResolver(others))
+                .bind(LEVEL, LEVELS, new IgnoreErrorsBindHandler())
+                .orElse(Map.of());
+        for (String name : byLogger().keySet()) {
+            if (!name.equalsIgnoreCase(LoggingSystem.ROOT_LOGGER_NAME)) { // which must have a level
+                before.put(name, Optional.empty());
+                configuredLevel(name).ifPresent(level -> presentByLogger.put(name, level));
+            }
+        }
     }
 
     @Override
@@ -62,8 +83,7 @@ final class LogLevels implements Updatable {
         failures.clear();
         Binder binder = Binder.get(environment);
         updateGroups(binder);
-        present = binder.bind(LEVEL, Bindable.mapOf(String.class, LogLevel.class), new LastGoodLevel())
-                .orElse(Map.of());
+        present = binder.bind(LEVEL, LEVELS, new LastGoodLevel()).orElse(Map.of());
         Map<String, LogLevel> next = byLogger();
         Set<String> names = new HashSet<>(presentByLogger.keySet());
         names.addAll(next.keySet());
