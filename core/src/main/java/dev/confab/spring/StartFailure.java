@@ -5,9 +5,11 @@ import dev.confab.Explanation.Written;
 import dev.confab.history.AuditEntry;
 import dev.confab.history.HistoryRange;
 import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.settings.BeanRejections;
 import dev.confab.internal.state.rollout.Candidates;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +37,7 @@ final class StartFailure {
     private final PropertySnapshot properties;
     private final ContextReads reads;
     private final Set<String> keys = new HashSet<>();
+    private final Set<String> candidates = new HashSet<>();
     private Duration historyWait = HISTORY_WAIT_MAX;
 
     StartFailure(RunningNode node, ConfigurableApplicationContext context, Throwable failure) {
@@ -46,8 +49,9 @@ final class StartFailure {
         this.reads = new ContextReads(beans);
         Stream.of(beans.getBeanDefinitionNames()).forEach(name -> reads.inspect(name, null));
         LayeredValues values = source.beans().values();
+        candidates.addAll(Candidates.keys(Candidates.forNode(values.state().candidates()), values.namespaces()));
         keys.addAll(properties.keys());
-        keys.addAll(Candidates.keys(Candidates.forNode(values.state().candidates()), values.namespaces()));
+        keys.addAll(candidates);
     }
 
     /** If Spring names no property, any candidate that the application binds may be the cause. */
@@ -59,7 +63,7 @@ final class StartFailure {
             causes.stream()
                     .limit(KEYS_MAX)
                     .forEach(key -> LOG.error("the start failed on {}: {}", describe(key), reason));
-            source.beans().failRollouts(causes, "its start failed on " + String.join(", ", causes) + ": " + reason);
+            source.beans().failRollouts(causes, "its start failed on " + BeanRejections.listed(causes) + ": " + reason);
             return;
         }
         String bean = failedBean();
@@ -92,10 +96,12 @@ final class StartFailure {
                 .reduce("", (outer, inner) -> inner);
     }
 
+    /** Candidates come first, since only the first keys are named. */
     private List<String> keysOf(Stream<PropertyReader> readers) {
         return keys.stream()
                 .filter(ContextReads.reaches(readers, properties))
-                .sorted()
+                .sorted(Comparator.comparing((String key) -> !candidates.contains(key))
+                        .thenComparing(Comparator.naturalOrder()))
                 .toList();
     }
 

@@ -75,6 +75,12 @@ final class BeanRolloutTest {
     @ConfigurationProperties("limits")
     record Limits(int soft) {}
 
+    @ConfigurationProperties("limits")
+    record Hosts(List<String> hosts) {}
+
+    @EnableConfigurationProperties(Hosts.class)
+    static class WithHosts {}
+
     @AfterEach
     void end() {
         whileMade = () -> {};
@@ -131,6 +137,24 @@ final class BeanRolloutTest {
         assertThatThrownBy(() -> application.run(arguments())).hasMessageContaining("retries");
 
         assertThat(end(id[0]).note()).contains("its start failed on mail.retries: expected int");
+    }
+
+    @Test
+    void shouldNameCandidateAndReasonIfAStartFailsOnManyKeys() {
+        for (int i = 0; i < 40; i++) {
+            leader.map(NAMESPACE).put("limits.hosts[" + i + "]", "a").join();
+        }
+        String[] id = new String[1];
+        SpringApplication application = Application.of(WithHosts.class);
+        application.addInitializers(context -> {
+            id[0] = rollOut("limits.hosts[99]", "a", Duration.ofMinutes(1));
+            await().until(() -> context.getEnvironment().containsProperty("limits.hosts[99]"));
+        });
+
+        assertThatThrownBy(() -> application.run(arguments())).hasMessageContaining("Hosts");
+
+        assertThat(end(id[0]).note())
+                .contains("its start failed on limits.hosts[99], ", " more: limits.hosts: expected only");
     }
 
     @ParameterizedTest

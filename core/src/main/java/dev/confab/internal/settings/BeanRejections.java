@@ -24,6 +24,8 @@ public final class BeanRejections {
     /** How many keys are blamed for one failure: if its cause is unknown, each key of a large import is a suspect. */
     static final int KEYS_MAX = 20;
 
+    private static final int LISTED_CHARS_MAX = 150;
+
     private final Rejections rejections;
     private final Supplier<CandidateFaults> faults;
     private final Map<Object, List<Rejected>> byOwner = new ConcurrentHashMap<>();
@@ -61,8 +63,8 @@ public final class BeanRejections {
             failRollouts(
                     values,
                     failure.heldBack(),
-                    failure.bean() + " does not take " + causes(failure).collect(Collectors.joining(", ")) + ": "
-                            + failure.reason());
+                    failure.bean() + " does not take "
+                            + listed(failure.causes().stream().sorted().toList()) + ": " + failure.reason());
         }
     }
 
@@ -76,6 +78,20 @@ public final class BeanRejections {
                 faults.get().report(candidates.rollout(), fault);
             }
         }
+    }
+
+    /** The first of these keys, for the text of a fault. That text is cut, so they leave room for the reason behind them. */
+    public static String listed(List<String> keys) {
+        StringBuilder text = new StringBuilder();
+        int count = 0;
+        for (String key : keys) {
+            if (count > 0 && text.length() + key.length() > LISTED_CHARS_MAX) {
+                return text + " and " + (keys.size() - count) + " more";
+            }
+            text.append(count++ > 0 ? ", " : "")
+                    .append(key.length() > LISTED_CHARS_MAX ? key.substring(0, LISTED_CHARS_MAX) + "..." : key);
+        }
+        return text.toString();
     }
 
     /** Those of beans that read these layers, or of all beans for null. */
