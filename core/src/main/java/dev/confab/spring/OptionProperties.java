@@ -156,7 +156,9 @@ final class OptionProperties {
         try {
             options.label("application", application);
         } catch (IllegalArgumentException e) {
-            LOG.info("the node goes without the label application: {}", e.getMessage());
+            LOG.info(
+                    "spring.application.name does not fit into the node's labels, so the label \"application\" is not set: {}",
+                    e.getMessage());
         }
     }
 
