@@ -12,9 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
-import org.junit.jupiter.api.extension.TestInstancePostProcessor;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -35,7 +32,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** An application with a bean of each kind that reads properties. One context serves all its tests; they get its beans as {@code @Autowired}. */
+/** An application with a bean of each kind that reads properties. */
 @Configuration(proxyBeanMethods = false)
 @ImportAutoConfiguration({LiveAutoConfiguration.class, PropertyPlaceholderAutoConfiguration.class})
 @EnableConfigurationProperties({ShopApplication.Limits.class, TaskExecutionProperties.class})
@@ -50,16 +47,36 @@ class ShopApplication {
 
     static final String NAMESPACE = "shop/orders";
 
-    static final class Extension implements TestInstancePostProcessor {
+    static final class Extension extends SharedContext {
 
+        /** Has properties that throw as those of Jasypt do: one that was encrypted with another key, and one that refers to itself. */
         @Override
-        public void postProcessTestInstance(Object test, ExtensionContext extension) {
-            extension
-                    .getRoot()
-                    .getStore(Namespace.GLOBAL) // which closes it after the last test
-                    .getOrComputeIfAbsent(ShopApplication.class, first -> start(), ConfigurableApplicationContext.class)
-                    .getAutowireCapableBeanFactory()
-                    .autowireBean(test);
+        ConfigurableApplicationContext start() {
+            SpringApplication application = Application.of(ShopApplication.class);
+            application.setDefaultProperties(Map.of(
+                    "shop.url", "http://${host:localhost}/",
+                    "mail.subject", "${topic:news}",
+                    "mail.sender", "${owner:nobody}",
+                    "pool.max-size", "8",
+                    "mail.default-copies", "1"));
+            application.addInitializers(context -> context.getEnvironment()
+                    .getPropertySources()
+                    .addLast(new MapPropertySource("encrypted", Map.of("password", "", "loop", "")) {
+                        @Override
+                        public @Nullable Object getProperty(String name) {
+                            if (name.equals("loop")) {
+                                throw new StackOverflowError();
+                            } else if (containsProperty(name)) {
+                                throw new IllegalStateException("cannot be decrypted");
+                            }
+                            return null;
+                        }
+                    }));
+            return application.run(
+                    "--confab.namespace=" + NAMESPACE,
+                    "--confab.in-memory=true",
+                    "--mail.sender=shop",
+                    "--limits.soft=1");
         }
     }
 
@@ -242,31 +259,5 @@ class ShopApplication {
     @Bean
     Operator operator(Confab confab) {
         return new Operator(confab);
-    }
-
-    /** Has properties that throw as those of Jasypt do: one that was encrypted with another key, and one that refers to itself. */
-    private static ConfigurableApplicationContext start() {
-        SpringApplication application = Application.of(ShopApplication.class);
-        application.setDefaultProperties(Map.of(
-                "shop.url", "http://${host:localhost}/",
-                "mail.subject", "${topic:news}",
-                "mail.sender", "${owner:nobody}",
-                "pool.max-size", "8",
-                "mail.default-copies", "1"));
-        application.addInitializers(context -> context.getEnvironment()
-                .getPropertySources()
-                .addLast(new MapPropertySource("encrypted", Map.of("password", "", "loop", "")) {
-                    @Override
-                    public @Nullable Object getProperty(String name) {
-                        if (name.equals("loop")) {
-                            throw new StackOverflowError();
-                        } else if (containsProperty(name)) {
-                            throw new IllegalStateException("cannot be decrypted");
-                        }
-                        return null;
-                    }
-                }));
-        return application.run(
-                "--confab.namespace=" + NAMESPACE, "--confab.in-memory=true", "--mail.sender=shop", "--limits.soft=1");
     }
 }
