@@ -48,6 +48,11 @@ final class BoundValue {
     @Nullable
     ObjectState after;
 
+    /** As {@link #before} and {@link #after}, with nested objects. Empty if those are null. */
+    FieldTree treeBefore = FieldTree.EMPTY;
+
+    FieldTree treeAfter = FieldTree.EMPTY;
+
     /** The static fields that this binding of the property or an earlier one wrote, with what they held before. */
     final Map<Field, Saved> staticDefaults = new HashMap<>();
 
@@ -75,6 +80,7 @@ final class BoundValue {
             ObjectState state = ObjectState.of(bound);
             children.values().forEach(child -> child.isStoredAsGiven = state.holds(child.value));
             after = state;
+            treeAfter = FieldTree.of(bound);
         }
     }
 
@@ -85,6 +91,11 @@ final class BoundValue {
         Map<Object, String> matches = new HashMap<>();
         map.forEach((key, entry) -> matches.put(key, key instanceof String spelled ? spelled : byValue.get(entry)));
         return matches;
+    }
+
+    /** Whether the binding changed that field. Of an object that Boot made, all count. */
+    boolean hasWritten(List<Field> path) {
+        return treeAfter.isChangedSince(treeBefore, path);
     }
 
     boolean isBound() {
@@ -133,9 +144,16 @@ final class BoundValue {
     /** Notes that the application still has what an earlier binding gave it for that child. */
     void keep(String key, BoundValue earlier) {
         if (earlier.isBound() && isBound()) {
+            earlier.addStaticDefaults(child(key));
             children.put(key, earlier);
         } else if (isBound()) {
             children.remove(key);
         }
+    }
+
+    /** A setter is seen to write a field only if that had another value, so a later binding may know more. */
+    private void addStaticDefaults(BoundValue later) {
+        later.staticDefaults.forEach(staticDefaults::putIfAbsent);
+        children.forEach((key, child) -> child.addStaticDefaults(later.child(key)));
     }
 }

@@ -9,8 +9,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.util.ReflectionUtils;
@@ -29,12 +32,15 @@ final class FieldCopier {
     private final List<BeanProperty> removed = new ArrayList<>();
     private final Set<BeanProperty> resetBySetter = new HashSet<>();
     private final Set<BeanProperty> refused = new HashSet<>();
+    private final SetterEffects effects;
+    private boolean hasNestedRefusal;
 
     /** What the live object is to have in place of a map, a collection or a nested object of the fresh one. */
     private record Merged(BeanProperty property, Object fresh, Object live) {}
 
     FieldCopier(Change<Object> bean, List<BeanProperty> properties) {
         this.bean = bean;
+        this.effects = new SetterEffects(bean, properties);
         properties.forEach(property -> owners.put(property.field(), property));
     }
 
@@ -49,6 +55,10 @@ final class FieldCopier {
     /** What a setter refused does not get in through a field. */
     void onRefusal(BeanProperty property) {
         refused.add(property);
+    }
+
+    void onNestedRefusal() {
+        hasNestedRefusal = true;
     }
 
     /** Calls the setter with the default, if it stored its last argument as it was: it may pass its values on. */
@@ -70,7 +80,7 @@ final class FieldCopier {
 
     /** @param stuck gets each removed property that does not have its default afterwards, or of which that is not known */
     void copy(Consumer<ConfigurationPropertyName> stuck) {
-        boolean hasUnownedValue = false;
+        boolean hasUnownedValue = hadAlias();
         for (Field field : ObjectState.fieldsOf(bean.fresh().getClass())) {
             Object present = ReflectionUtils.getField(field, bean.live());
             boolean isCopied = !Modifier.isStatic(field.getModifiers()) && copy(field, present);
@@ -78,12 +88,31 @@ final class FieldCopier {
                     !Modifier.isFinal(field.getModifiers()) && (present == null || Values.isComparable(present));
             hasUnownedValue |= !owners.containsKey(field) && (isCopied || isValue);
         }
+        boolean isAliasRemoved = removed.stream().anyMatch(property -> property.field() == null);
+        effects.correct(
+                fieldsOf(refused.stream()),
+                fieldsOf(merged.stream().map(Merged::property)),
+                isAliasRemoved && refused.isEmpty() && !hasNestedRefusal);
         for (BeanProperty property : removed) {
             boolean isStoredHere = property.field() != null || hasUnownedValue || resetBySetter.contains(property);
             if (!isStoredHere || differs(property)) {
                 stuck.accept(bean.old().child(property.name()).name);
             }
         }
+    }
+
+    /** Whether the previous binding wrote the field of a property that it did not bind. */
+    private boolean hadAlias() {
+        BoundValue old = bean.old();
+        return old.before != null
+                && old.treeAfter.paths().stream().anyMatch(path -> {
+                    BeanProperty owner = owners.get(path.get(0));
+                    return owner != null && !old.child(owner.name()).isBound() && old.hasWritten(path);
+                });
+    }
+
+    private static Set<Field> fieldsOf(Stream<BeanProperty> properties) {
+        return properties.map(BeanProperty::field).filter(Objects::nonNull).collect(Collectors.toSet());
     }
 
     private boolean differs(BeanProperty property) {

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
@@ -56,21 +57,26 @@ final class ObjectState {
         }
     }
 
-    private ObjectState(@Nullable Object object, Class<?> type) {
+    private ObjectState(@Nullable Object object, Class<?> type, Function<@Nullable Object, Saved> save) {
         owner = Saved.of(object);
         for (Field field : fieldsOf(type)) {
             if (Modifier.isStatic(field.getModifiers()) == (object == null)) {
-                fields.put(field, Saved.of(ReflectionUtils.getField(field, object)));
+                fields.put(field, save.apply(ReflectionUtils.getField(field, object)));
             }
         }
     }
 
     static ObjectState of(Object object) {
-        return new ObjectState(object, object.getClass());
+        return new ObjectState(object, object.getClass(), Saved::of);
     }
 
     static ObjectState ofStatics(Class<?> type) {
-        return new ObjectState(null, type);
+        return new ObjectState(null, type, Saved::of);
+    }
+
+    /** Of a large map or collection it has only the reference. */
+    static ObjectState ofSmallStatics(Class<?> type) {
+        return new ObjectState(null, type, value -> Values.isLarge(value) ? new Saved(value, null) : Saved.of(value));
     }
 
     /** Static ones and inherited ones included. */

@@ -74,7 +74,9 @@ record PropertyCopier(
         BoundValue old = bean.old().child(property.name());
         BoundValue next = bean.next().child(property.name());
         Change<Object> parts = partsOf(property, old, next, bean);
-        Object value = parts == null ? next.value : merge(parts);
+        Object value = parts == null
+                ? next.value
+                : new PropertyCopier(failures.andThen((name, e) -> fields.onNestedRefusal()), stuck).merge(parts);
         fields.onChange(property, parts == null ? null : parts.fresh(), value);
         if (value == null) {
             fields.remove(property);

@@ -1,10 +1,11 @@
 package dev.confab.spring;
 
+import dev.confab.spring.TrialBinding.Owner;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -26,20 +27,33 @@ final class RecordingBindHandler extends AbstractBindHandler {
     private final @Nullable TrialBinding trial;
     private final Consumer<BoundValue> onBound;
     private final Deque<Step> open = new ArrayDeque<>(); // the innermost first
+    private final Map<Class<?>, StaticWrites> statics = new HashMap<>();
     private @Nullable Step ended; // its setter is called next
 
     /**
      * A name that is being bound.
      *
      * @param previous what the previous binding had there
-     * @param statics of the class that has the property, before it was bound
+     * @param statics of the class that has the property
      */
     private record Step(
             String key,
             BoundValue bound,
             BoundValue previous,
             Class<?> type,
-            @Nullable ObjectState statics) {}
+            @Nullable StaticWrites statics) {
+
+        /** The object that Boot binds into; null if it makes one. */
+        @Nullable
+        Object existing() {
+            return bound.before == null ? null : bound.before.owner();
+        }
+
+        Class<?> actualType() {
+            Object existing = existing();
+            return existing == null ? type : existing.getClass();
+        }
+    }
 
     /** @param trial null if the container binds a bean */
     RecordingBindHandler(BindHandler parent, @Nullable TrialBinding trial, Consumer<BoundValue> onBound) {
@@ -121,23 +135,23 @@ final class RecordingBindHandler extends AbstractBindHandler {
         return open.element();
     }
 
-    private @Nullable ObjectState staticsOf(Step step) {
-        ObjectState existing = step.bound().before;
-        Class<?> type = existing == null
-                ? step.type()
-                : Objects.requireNonNull(existing.owner()).getClass();
-        if (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type)) {
+    private @Nullable StaticWrites staticsOf(Step step) {
+        Class<?> type = step.actualType();
+        if (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type) || type.isArray()) {
             return null;
         }
-        if (trial != null) {
-            trial.rememberStatics(type);
-        }
-        return ObjectState.ofStatics(type);
+        return statics.computeIfAbsent(type, first -> {
+            StaticWrites writes = new StaticWrites(type);
+            if (trial != null) {
+                trial.remember(writes.initial());
+            }
+            return writes;
+        });
     }
 
     private void afterSetter() {
         if (ended != null && ended.statics() != null) {
-            ended.statics().overwritten().forEach(ended.bound().staticDefaults::putIfAbsent);
+            ended.statics().afterSetter(ended.bound());
         }
         ended = null;
     }
@@ -147,6 +161,7 @@ final class RecordingBindHandler extends AbstractBindHandler {
         BoundValue bound = step.bound();
         if (existing != null && (bound.before == null || !bound.before.isOf(existing))) {
             bound.before = ObjectState.of(existing);
+            bound.treeBefore = Values.isContainer(existing) ? FieldTree.EMPTY : FieldTree.of(existing);
             if (!step.previous().isBound()) {
                 bound.original = bound.before;
             }
@@ -176,10 +191,15 @@ final class RecordingBindHandler extends AbstractBindHandler {
         step.bound().complete(value);
         Step parent = open.peek();
         if (value != null && parent == null) {
+            statics.values().forEach(StaticWrites::finish);
             onBound.accept(step.bound());
         } else if (value != null && parent != null) {
             parent.bound().children.put(step.key(), step.bound());
             ended = step;
+            if (trial != null && step.statics() != null) {
+                trial.beforeSetter(
+                        new Owner(parent.actualType(), parent.existing()), step.key(), step.previous(), step.bound());
+            }
         }
     }
 

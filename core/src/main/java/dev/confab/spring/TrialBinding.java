@@ -7,7 +7,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -24,7 +26,17 @@ final class TrialBinding {
     private final @Nullable Object bean;
     private final Deque<ObjectState> undo = new ArrayDeque<>();
     private final Set<Class<?>> remembered = new HashSet<>();
+    private final Deque<Runnable> setterCalls = new ArrayDeque<>(); // with the old values, the newest first
+    private final Map<Class<?>, Map<String, BeanProperty>> properties = new HashMap<>();
     private BoundValue bound;
+
+    /** @param instance null if Boot makes it */
+    record Owner(Class<?> type, @Nullable Object instance) {
+
+        Object instanceOrNew() {
+            return instance != null ? instance : BeanUtils.instantiateClass(type);
+        }
+    }
 
     /**
      * @param previous the last binding that was taken
@@ -55,10 +67,8 @@ final class TrialBinding {
     BoundValue run() {
         ObjectState statics = ObjectState.ofStatics(definition.type());
         remember(statics);
-        Map<BeanProperty, Object> arguments = presentArguments();
-        Object blank = null;
         try {
-            blank = definition.instantiate();
+            Object blank = definition.instantiate();
             unregister(blank, statics);
             new SharedDefaults(definition.context().getEnvironment(), changed, this).resetRemoved(previous, blank);
             STARTING.set(this);
@@ -67,7 +77,7 @@ final class TrialBinding {
             unregister(fresh, statics);
             return bound;
         } catch (RuntimeException | Error e) {
-            undo(blank, arguments);
+            undo();
             throw e;
         } finally {
             STARTING.remove();
@@ -82,7 +92,7 @@ final class TrialBinding {
     static void check(PropertiesDefinition definition, ChangedProperties changed) {
         TrialBinding trial = new TrialBinding(definition, BoundValue.NONE, changed, null);
         trial.run();
-        trial.undo(null, Map.of());
+        trial.undo();
     }
 
     /** The binder begins with that root. Returns the root of the previous binding. */
@@ -110,30 +120,39 @@ final class TrialBinding {
         }
     }
 
-    /** For each setter whose property changed, the argument that gives it the value that the bean has now. */
-    private Map<BeanProperty, Object> presentArguments() {
-        Map<BeanProperty, Object> arguments = new HashMap<>();
-        for (BeanProperty property : BeanProperty.of(definition.type())) {
-            BoundValue before = previous.child(property.name());
-            if (before.isBound()) {
-                arguments.put(property, before.value);
-            } else if (bean != null
-                    && property.isSettable()
-                    && changed.isTouched(definition.prefix().append(ChangedProperties.nameOf(property.name())))) {
-                attempt(() -> arguments.put(property, property.readStored(bean)));
-            }
+    /** To be called before Boot passes the tried value to the setter of that property, at any depth. */
+    void beforeSetter(Owner owner, String name, BoundValue before, BoundValue tried) {
+        BeanProperty property = tried.text != null && tried.differsFrom(before) ? property(owner.type(), name) : null;
+        if (property == null || !property.isSettable()) {
+            return;
         }
-        return arguments;
+        boolean isReadElsewhere = property.field() == null && property.isReadable();
+        if (before.isBound() || isReadElsewhere || (bean != null && owner.instance() != null)) {
+            attempt(() -> {
+                Object old = before.isBound() ? before.value : property.readStored(inUse(owner));
+                setterCalls.push(() -> property.write(owner.instanceOrNew(), old));
+            });
+        }
+    }
+
+    private Object inUse(Owner owner) {
+        return bean != null && bound.before != null && bound.before.isOf(owner.instance())
+                ? bean
+                : owner.instanceOrNew();
+    }
+
+    private @Nullable BeanProperty property(Class<?> type, String name) {
+        return properties
+                .computeIfAbsent(
+                        type,
+                        first -> BeanProperty.of(type).stream()
+                                .collect(Collectors.toMap(BeanProperty::name, each -> each, (one, other) -> one)))
+                .get(name);
     }
 
     /** A setter that passed its value on, to another class or bean, is called again with the old one. */
-    private void undo(@Nullable Object blank, Map<BeanProperty, Object> arguments) {
-        arguments.forEach((property, argument) -> {
-            BoundValue tried = bound.child(property.name());
-            if (blank != null && tried.text != null && tried.differsFrom(previous.child(property.name()))) {
-                attempt(() -> property.write(blank, argument));
-            }
-        });
+    private void undo() {
+        setterCalls.forEach(TrialBinding::attempt);
         undo.forEach(state -> attempt(state::restore));
     }
 

@@ -24,6 +24,8 @@ import org.springframework.util.ClassUtils;
 /** Compares values of the application, and copies the contents of its maps and collections. */
 final class Values {
 
+    private static final int SMALL_SIZE_MAX = 64;
+
     private Values() {}
 
     /** Whether the two are known to differ. Of objects without an {@code equals} of their own only the classes are compared. */
@@ -60,6 +62,16 @@ final class Values {
 
     static boolean isContainer(@Nullable Object value) {
         return value instanceof Map || value instanceof Collection;
+    }
+
+    /** Whether it is a map or a collection that is too large to copy again and again. */
+    static boolean isLarge(@Nullable Object value) {
+        try {
+            return (value instanceof Map<?, ?> map && map.size() > SMALL_SIZE_MAX)
+                    || (value instanceof Collection<?> all && all.size() > SMALL_SIZE_MAX);
+        } catch (RuntimeException e) { // one that loads its contents on demand
+            return true;
+        }
     }
 
     /** Gives a map or a collection those contents. What it has already stays in it all the time, as far as the order allows. */

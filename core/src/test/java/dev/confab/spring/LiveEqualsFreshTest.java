@@ -52,6 +52,7 @@ final class LiveEqualsFreshTest {
         Map<String, String> file = goodFile(keys);
         Zoo.Statics.reset();
         Zoo.Sharing.reset();
+        Zoo.Aliases.reset();
         try (LogCapture log = new LogCapture();
                 ConfigurableApplicationContext running =
                         application(file).run("--confab.namespace=test/shop/orders", "--confab.in-memory=true")) {
@@ -134,6 +135,7 @@ final class LiveEqualsFreshTest {
     private static Map<String, String> freshBeans(Map<String, String> file, Map<String, String> values) {
         Runnable statics = Zoo.Statics.reset();
         Runnable shared = Zoo.Sharing.reset();
+        Runnable aliases = Zoo.Aliases.reset();
         SpringApplication application = application(file);
         application.addInitializers(context -> context.getEnvironment()
                 .getPropertySources()
@@ -152,6 +154,7 @@ final class LiveEqualsFreshTest {
         } finally {
             statics.run();
             shared.run();
+            aliases.run();
         }
         return beans;
     }

@@ -44,7 +44,8 @@ import org.springframework.validation.Validator;
     Zoo.Statics.class,
     Zoo.Sharing.class,
     Zoo.Routes.class,
-    Zoo.Fixed.class
+    Zoo.Fixed.class,
+    Zoo.Aliases.class
 })
 @Import({Zoo.Holder.class, Zoo.Injected.class, Zoo.Source.class, Zoo.Computed.class, Zoo.Constructed.class})
 class Zoo {
@@ -569,6 +570,93 @@ class Zoo {
         @Override
         public String toString() {
             return show(pool, tags, weight);
+        }
+    }
+
+    /** Several setters write the same field. Of each pair, the one that Boot calls last counts. */
+    @ConfigurationProperties("aliases")
+    static class Aliases implements InitializingBean {
+        private static int ceiling = 3;
+
+        private final Pool pool = new Pool();
+        private final List<Pool> servers = new ArrayList<>();
+        private final Map<String, String> tags = new TreeMap<>();
+        private long timeoutMillis = 5;
+        private Pattern compiled = Pattern.compile(".*");
+
+        /** Gives the class what it has in a new JVM. Returns what brings the present value back. */
+        static Runnable reset() {
+            int old = ceiling;
+            ceiling = 3;
+            return () -> ceiling = old;
+        }
+
+        public void setTimeout(long seconds) {
+            timeoutMillis = seconds * 1000;
+        }
+
+        public void setTimeoutMillis(long timeoutMillis) {
+            this.timeoutMillis = timeoutMillis;
+        }
+
+        public void setFilter(String text) {
+            compiled = Pattern.compile(text, Pattern.LITERAL);
+        }
+
+        public void setPrefix(String text) {
+            compiled = Pattern.compile(text + "*", Pattern.LITERAL);
+        }
+
+        public Pool getPool() {
+            return pool;
+        }
+
+        public int getConnections() {
+            return pool.getMaxSize();
+        }
+
+        public void setConnections(int connections) {
+            pool.setMaxSize(connections);
+        }
+
+        public void setPoolIdle(long seconds) {
+            pool.setIdle(seconds);
+        }
+
+        public void setPrimary(String name) {
+            Pool server = new Pool();
+            server.setName(name);
+            servers.add(server);
+        }
+
+        public void setReplicas(List<Pool> replicas) {
+            servers.addAll(replicas);
+        }
+
+        public Map<String, String> getTags() {
+            return tags;
+        }
+
+        public void setZone(String zone) {
+            tags.put("a", zone);
+        }
+
+        public void setLimit(int given) {
+            ceiling = given;
+        }
+
+        public void setMax(int given) {
+            ceiling = given;
+        }
+
+        @Override
+        public void afterPropertiesSet() {
+            tags.put("own", "own");
+        }
+
+        @Override
+        public String toString() {
+            return show(timeoutMillis, compiled, pool, servers, tags, ceiling);
         }
     }
 

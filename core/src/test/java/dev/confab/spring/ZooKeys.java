@@ -19,27 +19,18 @@ import java.util.function.Supplier;
 final class ZooKeys {
 
     /** The beans, by how their keys begin. */
-    static final Map<String, Class<?>> BEANS = Map.of(
-            "plain",
-            Plain.class,
-            "converting",
-            Converting.class,
-            "containers",
-            Containers.class,
-            "guarded",
-            Guarded.class,
-            "statics",
-            Statics.class,
-            "sharing",
-            Sharing.class,
-            "record",
-            Holder.class,
-            "routes",
-            Zoo.Routes.class,
-            "computed",
-            Zoo.Computed.class,
-            "injected",
-            Injected.class);
+    static final Map<String, Class<?>> BEANS = Map.ofEntries(
+            Map.entry("plain", Plain.class),
+            Map.entry("converting", Converting.class),
+            Map.entry("containers", Containers.class),
+            Map.entry("guarded", Guarded.class),
+            Map.entry("statics", Statics.class),
+            Map.entry("sharing", Sharing.class),
+            Map.entry("record", Holder.class),
+            Map.entry("routes", Zoo.Routes.class),
+            Map.entry("computed", Zoo.Computed.class),
+            Map.entry("injected", Injected.class),
+            Map.entry("aliases", Zoo.Aliases.class));
 
     /** Those that take their values only at a start. */
     static final Map<String, Class<?>> FIXED_BEANS =
@@ -62,6 +53,10 @@ final class ZooKeys {
         add(this::duration, "soon", "record.timeout", "injected.timeout", "constructed.timeout");
         add(this::number, "many", "fixed.size");
         add(this::number, null, "computed.size");
+        add(this::number, "many", "aliases.timeout", "aliases.timeout-millis", "aliases.limit", "aliases.max");
+        add(this::number, null, "aliases.connections", "aliases.pool.max-size");
+        add(this::number, null, "aliases.pool-idle", "aliases.pool.idle", "aliases.replicas[].max-size");
+        add(this::text, null, "aliases.filter", "aliases.prefix", "aliases.primary", "aliases.zone", "aliases.tags.*");
         add(() -> "gap", "gap", "guarded.hosts[9]");
         add(() -> oneOf("512", "10MB", "10MiB", "1.5GB"), "large", "plain.upload");
         add(() -> oneOf("b2xk", "cGFzc3dvcmQ="), "?", "converting.token");
