@@ -534,11 +534,30 @@
       </properties>
     </profile>
     <profile>
-      <!-- Compiles the listed packages once more, checked by Error Prone and, without tests, by NullAway. A new package is listed here
-           twice. JDK 21 or later: mvn -Plint process-test-classes -->
+      <!-- Compiles once more, checked by Error Prone and, without tests, by NullAway: every file that .ci/unchecked.properties does not
+           list. JDK 21 or later: mvn -Plint process-test-classes -->
       <id>lint</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>properties-maven-plugin</artifactId>
+            <version>1.3.1</version>
+            <executions>
+              <execution>
+                <id>unchecked</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>read-project-properties</goal>
+                </goals>
+                <configuration>
+                  <files>
+                    <file>${maven.multiModuleProjectDirectory}/.ci/unchecked.properties</file>
+                  </files>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -551,32 +570,12 @@
                   <goal>testCompile</goal>
                 </goals>
                 <configuration>
-                  <includes>
-                    <include>dev/confab/cli/**</include>
-                    <include>dev/confab/internal/access/**</include>
-                    <include>dev/confab/internal/rollout/**</include>
-                    <include>dev/confab/internal/state/rollout/**</include>
-                    <include>dev/confab/internal/statuspage/**</include>
-                    <include>dev/confab/internal/usage/**</include>
-                    <include>dev/confab/metrics/**</include>
-                    <include>dev/confab/rollout/**</include>
-                    <include>dev/confab/spring/**</include>
-                  </includes>
-                  <testIncludes>
-                    <testInclude>dev/confab/cli/**</testInclude>
-                    <testInclude>dev/confab/internal/access/**</testInclude>
-                    <testInclude>dev/confab/internal/statuspage/**</testInclude>
-                    <testInclude>dev/confab/manual/**</testInclude>
-                    <testInclude>dev/confab/metrics/**</testInclude>
-                    <testInclude>dev/confab/spring/**</testInclude>
-                  </testIncludes>
-                  <implicit>none</implicit>
                   <!-- Also what is compiled already. -->
                   <staleMillis>-2147483648</staleMillis>
                   <fork>true</fork>
-                  <compilerArgument>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked</compilerArgument>
+                  <compilerArgument>-Xplugin:ErrorProne -XepExcludedPaths:.*/(${confab.unchecked}|target/generated-sources/.*) -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked</compilerArgument>
                   <!-- Examples of the manual name what they do not use, and await the effect of a write instead of its future. -->
-                  <testCompilerArgument>-Xplugin:ErrorProne -Xep:NullAway:OFF -Xep:UnusedVariable:OFF -Xep:FutureReturnValueIgnored:OFF</testCompilerArgument>
+                  <testCompilerArgument>-Xplugin:ErrorProne -XepExcludedPaths:.*/(${confab.unchecked}|target/generated-sources/.*) -Xep:NullAway:OFF -Xep:UnusedVariable:OFF -Xep:FutureReturnValueIgnored:OFF</testCompilerArgument>
                   <compilerArgs combine.children="append">
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
