@@ -7,6 +7,7 @@ import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.text.Log;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.Outcome;
 import dev.confab.rollout.Audience;
@@ -17,8 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A change that a few nodes or requests get first. Its values, the <i>candidates</i>, lie beside the stable ones. The leader widens the
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Rollout {
 
-    private static final Logger log = LoggerFactory.getLogger(Rollout.class);
+    private static final Log log = Log.of(Rollout.class);
 
     private final List<Operation> operations = new ArrayList<>();
     private WriteContext context;

@@ -199,7 +199,7 @@ final class AuditTest {
                 .endsWith("\"changes\":[{\"what\":\"value\",\"namespace\":\"prod/orders\",\"key\":\"timeout\"}]}");
         assertThat(lines.get(2))
                 .startsWith("{\"outcome\":\"committed\",\"revision\":")
-                .contains("\"author\":\"al\\\"ice\"", "\"reason\":\"two\\u000alines\"")
+                .contains("\"author\":\"al\\\"ice\"", "\"reason\":\"two\\nlines\"")
                 .contains("\"key\":\"db.password\",\"after\":\"<hidden>\"")
                 .doesNotContain("s3cret");
     }

@@ -4,6 +4,7 @@ import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.source.FilePublisher;
 import dev.confab.internal.source.FileSourceAccess;
 import dev.confab.internal.source.PublicationTarget;
+import dev.confab.internal.text.Log;
 import dev.confab.model.ClosedException;
 import java.time.Duration;
 import java.util.List;
@@ -14,8 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Follows files and publishes them when they change: all that changed together as one commit, with the checksums as its reason. It
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class FileSource implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger(FileSource.class);
+    private static final Log log = Log.of(FileSource.class);
     private static final Duration CLOSE_MAX = Duration.ofSeconds(2);
 
     static {

@@ -3,6 +3,7 @@ package dev.confab.spring;
 import dev.confab.LayeredMap;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.settings.BeanRejections.Failure;
+import dev.confab.internal.text.Log;
 import dev.confab.watch.Delivery;
 import dev.confab.watch.Subscription;
 import dev.confab.watch.Watch;
@@ -18,8 +19,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.origin.Origin;
 import org.springframework.boot.origin.OriginLookup;
 import org.springframework.core.env.EnumerablePropertySource;
@@ -31,7 +30,7 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
     /** Its name in the environment. */
     static final String NAME = "confab";
 
-    private static final Logger LOG = LoggerFactory.getLogger(ConfabPropertySource.class);
+    private static final Log LOG = Log.of(ConfabPropertySource.class);
 
     private final List<Consumer<Set<String>>> listeners = new CopyOnWriteArrayList<>();
 

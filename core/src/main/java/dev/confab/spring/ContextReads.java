@@ -1,5 +1,6 @@
 package dev.confab.spring;
 
+import dev.confab.internal.text.Log;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,8 +13,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -24,7 +23,7 @@ import org.springframework.util.ClassUtils;
 /** What the beans of one application context read from the properties, directly and through each other. Makes no bean. Thread-safe. */
 final class ContextReads {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ContextReads.class);
+    private static final Log LOG = Log.of(ContextReads.class);
     private static final BeanReads NOTHING = new BeanReads(Object.class, null);
 
     private final ConfigurableListableBeanFactory beans;

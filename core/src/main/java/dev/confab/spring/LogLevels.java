@@ -1,5 +1,6 @@
 package dev.confab.spring;
 
+import dev.confab.internal.text.Log;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,8 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -34,7 +33,7 @@ import org.springframework.core.env.MutablePropertySources;
  */
 final class LogLevels implements Updatable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LogLevels.class);
+    private static final Log LOG = Log.of(LogLevels.class);
     private static final ConfigurationPropertyName LEVEL = ConfigurationPropertyName.of("logging.level");
     private static final ConfigurationPropertyName GROUP = ConfigurationPropertyName.of("logging.group");
     private static final Bindable<Map<String, LogLevel>> LEVELS = Bindable.mapOf(String.class, LogLevel.class);

@@ -6,6 +6,7 @@ import dev.confab.gossip.DnsDiscovery;
 import dev.confab.gossip.transport.ClusterSecret;
 import dev.confab.gossip.transport.Tls;
 import dev.confab.history.HistoryOptions;
+import dev.confab.internal.text.Log;
 import dev.confab.model.Limit;
 import dev.confab.spring.SharedNodes.Identity;
 import java.io.UncheckedIOException;
@@ -17,8 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -39,7 +38,7 @@ final class OptionProperties {
     private static final Bindable<Boolean> FLAG = Bindable.of(Boolean.class);
     private static final Bindable<Map<String, String>> LABELS = Bindable.mapOf(String.class, String.class);
     private static final String CLASS_PATH = "classpath:";
-    private static final Logger LOG = LoggerFactory.getLogger(OptionProperties.class);
+    private static final Log LOG = Log.of(OptionProperties.class);
 
     private final Binder binder;
     private final Set<ConfigurationPropertyName> read = new HashSet<>();

@@ -1,5 +1,6 @@
 package dev.confab.spring;
 
+import dev.confab.internal.text.Log;
 import dev.confab.spring.PropertyCopier.Change;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -9,15 +10,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /** A {@code @ConfigurationProperties} bean. It takes changed properties all or none: a fresh instance has to bind and be valid first. */
 final class PropertiesBean implements Updatable {
 
     private static final String UNKNOWN_DEFAULT = "its default cannot be restored; write a value, or restart";
-    private static final Logger LOG = LoggerFactory.getLogger(PropertiesBean.class);
+    private static final Log LOG = Log.of(PropertiesBean.class);
 
     private final PropertiesDefinition definition;
     private final Object bean;

@@ -1,5 +1,6 @@
 package dev.confab.spring;
 
+import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,8 +10,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.AbstractNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
@@ -38,7 +37,7 @@ record PropertyCondition(ConfigurationPropertyName name, String expected, boolea
         implements PropertyReader {
 
     private static final Set<String> CONDITIONS = Set.of("OnPropertyCondition", "OnExpressionCondition");
-    private static final Logger LOG = LoggerFactory.getLogger(PropertyCondition.class);
+    private static final Log LOG = Log.of(PropertyCondition.class);
 
     /**
      * The conditions on properties that Spring Boot has evaluated, whether they matched or not, by the class or method that has them. They

@@ -3,6 +3,7 @@ package dev.confab.spring;
 import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.settings.BeanRejections.Failure;
+import dev.confab.internal.text.Log;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.logging.LoggingApplicationListener;
@@ -32,7 +31,7 @@ import org.springframework.core.PriorityOrdered;
 final class PropertyUpdates
         implements BeanFactoryPostProcessor, ApplicationListener<ApplicationContextEvent>, PriorityOrdered {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PropertyUpdates.class);
+    private static final Log LOG = Log.of(PropertyUpdates.class);
 
     private final ConfigurableApplicationContext context;
     private final ConfabPropertySource source;

@@ -2,20 +2,19 @@ package dev.confab.spring;
 
 import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.text.Log;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds the namespace of each key that needs a restart, and logs it once. Confined to one change at a time. */
 final class RestartKeys {
 
     private static final int LOGGED_KEYS_MAX = 20;
-    private static final Logger LOG = LoggerFactory.getLogger(RestartKeys.class);
+    private static final Log LOG = Log.of(RestartKeys.class);
 
     private final Map<String, Integer> layersAtStart = new HashMap<>();
     private Map<String, ? extends Set<String>> logged = Map.of();

@@ -3,10 +3,9 @@ package dev.confab.spring;
 import dev.confab.Confab;
 import dev.confab.LayeredMap;
 import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.env.Environment;
@@ -22,7 +21,7 @@ final class RunningNode implements AutoCloseable {
             "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
 
     private static final Duration READY_WITHIN = Duration.ofMinutes(1);
-    private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
+    private static final Log LOG = Log.of(RunningNode.class);
 
     private final Confab confab;
     private final ConfabPropertySource properties;

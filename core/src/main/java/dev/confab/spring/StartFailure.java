@@ -7,6 +7,7 @@ import dev.confab.history.HistoryRange;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.settings.BeanRejections;
 import dev.confab.internal.state.rollout.Candidates;
+import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,8 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.UnsatisfiedDependencyException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -29,7 +28,7 @@ final class StartFailure {
 
     private static final int KEYS_MAX = 20;
     private static final Duration HISTORY_WAIT_MAX = Duration.ofSeconds(2);
-    private static final Logger LOG = LoggerFactory.getLogger(StartFailure.class);
+    private static final Log LOG = Log.of(StartFailure.class);
 
     private final Confab confab;
     private final ConfabPropertySource source;

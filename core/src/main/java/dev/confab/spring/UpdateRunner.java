@@ -1,6 +1,7 @@
 package dev.confab.spring;
 
 import dev.confab.internal.settings.BeanRejections.Failure;
+import dev.confab.internal.text.Log;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -8,8 +9,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
@@ -26,7 +25,7 @@ final class UpdateRunner {
     /** How long they wait for one that runs. So what a test has written is in the beans when its listeners have returned. */
     private static final long RUNNING_MILLIS = 5_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(UpdateRunner.class);
+    private static final Log LOG = Log.of(UpdateRunner.class);
 
     private final Updatable target;
     private final PropertyChanges changes;

@@ -1,11 +1,10 @@
 package dev.confab.spring;
 
+import dev.confab.internal.text.Log;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -16,7 +15,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  */
 final class ValueBean implements Updatable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ValueBean.class);
+    private static final Log LOG = Log.of(ValueBean.class);
 
     private final ConfigurableListableBeanFactory beans;
     private final ContextReads reads;
@@ -76,9 +75,9 @@ final class ValueBean implements Updatable {
     /** An expression is not run just to check it if it calls other beans, or may use objects of a scope, such as the request. */
     private boolean canCheck(ValueExpression expression, PropertySnapshot properties) {
         BeanDefinition definition = beans.getMergedBeanDefinition(name);
-        return definition.isSingleton() || definition.isPrototype() || RefreshScopeBean.isOne(beans, name)
-                ? reads.namedBy(expression, properties).isEmpty()
-                : !expression.hasCode(properties);
+        boolean isPlainScope =
+                definition.isSingleton() || definition.isPrototype() || RefreshScopeBean.isOne(beans, name);
+        return isPlainScope ? reads.namedBy(expression, properties).isEmpty() : !expression.hasCode(properties);
     }
 
     @Override

@@ -63,6 +63,7 @@ class LayeringTest {
         "dev.confab.internal.node, com.esotericsoftware.kryo.Kryo",
         "dev.confab.internal.node, com.esotericsoftware.kryo.io.Output",
         "dev.confab.internal.write, dev.harrel.jsonschema.Validator",
+        "dev.confab.internal.node, org.slf4j.LoggerFactory",
         "dev.confab.model, com.google.common.collect.ImmutableList",
         "dev.confab, io.atomix.protocols.raft.RaftServer",
         "dev.confab.cli, dev.confab.internal.node.Node",
@@ -152,8 +153,7 @@ class LayeringTest {
     void shouldAskWhatANewPackageIs() {
         for (String name : List.of("dev.confab.attic", "dev.confab.internal.attic")) {
             assertThat(Layers.violations(source(name, "class A {}")))
-                    .containsExactly("A.java: the package " + name
-                            + " is new; enter it in Layers, and in the profile lint of pom.xml");
+                    .containsExactly("A.java: the package " + name + " is new; enter it in Layers");
         }
     }
 

@@ -35,7 +35,7 @@ final class Layers {
      * except {@code dev.confab} itself. A package that is not listed counts as part of its parent.
      */
     private static final List<Set<String>> INTERNAL = List.of(
-            Set.of("access"),
+            Set.of("access", "text"),
             Set.of("concurrent", "gossip.wire", "journal", "schema"),
             Set.of("gossip.broadcast", "gossip.membership", "gossip.transport", "state", "validation"),
             Set.of("format", "gossip", "raft", "replica", "source"),
@@ -49,10 +49,10 @@ final class Layers {
             Set.of("node"),
             Set.of("statuspage"));
 
-    /** Programs that use Confab, and the internals that they may name: benchmarks measure some, the others use the API alone. */
+    /** Programs that use Confab, and the internals that they may name: benchmarks measure some, the command line shares helpers for texts. */
     private static final Map<String, Set<String>> PROGRAMS = Map.of(
             "dev.confab.cli",
-            Set.of(),
+            Set.of("text"),
             "dev.confab.examples",
             Set.of(),
             "dev.confab.benchmarks",
@@ -70,11 +70,18 @@ final class Layers {
 
     /** Libraries that only one package of the product may name; benchmarks compare with them. */
     private static final Map<Pattern, String> LIBRARIES = Map.of(
-            Pattern.compile("dev\\.harrel(\\..*)?"), "validation",
-            Pattern.compile("io\\.atomix(\\..*)?"), "raft",
-            Pattern.compile("com\\.esotericsoftware\\.(?!kryo\\.kryo5(\\.|$)).*"), "raft",
-            Pattern.compile("com\\.google\\.common(\\..*)?"), "raft",
-            Pattern.compile("org\\.springframework(\\..*)?"), "dev.confab.spring");
+            Pattern.compile("org\\.slf4j(\\..*)?"),
+            "text",
+            Pattern.compile("dev\\.harrel(\\..*)?"),
+            "validation",
+            Pattern.compile("io\\.atomix(\\..*)?"),
+            "raft",
+            Pattern.compile("com\\.esotericsoftware\\.(?!kryo\\.kryo5(\\.|$)).*"),
+            "raft",
+            Pattern.compile("com\\.google\\.common(\\..*)?"),
+            "raft",
+            Pattern.compile("org\\.springframework(\\..*)?"),
+            "dev.confab.spring");
 
     /** Stepped from outside: no thread, lock, clock, socket or random source of their own. */
     private static final Set<String> PURE = Set.of(
@@ -125,8 +132,7 @@ final class Layers {
     static List<String> violations(Source source) {
         String from = source.packageName();
         if (!isKnown(from)) {
-            return List.of("%s: the package %s is new; enter it in Layers, and in the profile lint of pom.xml"
-                    .formatted(source.path(), from));
+            return List.of("%s: the package %s is new; enter it in Layers".formatted(source.path(), from));
         }
         List<String> violations = new ArrayList<>();
         for (String named : source.packages()) {

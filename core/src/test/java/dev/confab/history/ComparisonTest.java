@@ -45,7 +45,7 @@ class ComparisonTest {
                         "{\"change\":\"removed\",\"key\":\"gone\",\"from\":\"orders@1\",\"to\":\"orders@2\","
                                 + "\"before\":\"<hidden>\"}",
                         "{\"change\":\"added\",\"key\":\"new\",\"from\":\"orders@1\",\"to\":\"orders@2\","
-                                + "\"after\":\"a\\u000ab=c\"}",
+                                + "\"after\":\"a\\nb=c\"}",
                         "{\"change\":\"changed\",\"key\":\"timeout\",\"from\":\"orders@1\",\"to\":\"orders@2\","
                                 + "\"before\":\"300ms\",\"after\":\"500ms\"}");
         assertThat(comparison.toJsonLines()).doesNotContain("old-one").doesNotContain("new-one");

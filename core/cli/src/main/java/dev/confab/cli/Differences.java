@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.history.Comparison;
+import dev.confab.internal.text.Escapes;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ final class Differences {
     static String text(Collection<Comparison> comparisons) {
         return comparisons.stream()
                 .flatMap(comparison -> comparison.toText().lines())
-                .map(line -> SafeText.line(line) + "\n")
+                .map(line -> Escapes.line(line) + "\n")
                 .collect(Collectors.joining());
     }
 

@@ -3,6 +3,7 @@ package dev.confab.cli;
 import dev.confab.Confab;
 import dev.confab.ConfigMap;
 import dev.confab.history.Comparison;
+import dev.confab.internal.text.Escapes;
 import dev.confab.model.VersionedValue;
 import dev.confab.rollout.RolloutStatus;
 import java.util.List;
@@ -33,7 +34,7 @@ final class GetCommand extends ClusterCommand {
         confab.rollouts().stream()
                 .filter(this::hasCandidate)
                 .forEach(rollout -> program()
-                        .complain("some may have another value: " + SafeText.line(rollout.toString())
+                        .complain("some may have another value: " + Escapes.line(rollout.toString())
                                 + "; see confab rollout show " + rollout.id()));
         return key == null ? keys(map) : value(map, key);
     }

@@ -1,9 +1,9 @@
 package dev.confab.cli;
 
+import dev.confab.internal.text.Escapes;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +39,7 @@ final class Json {
             text.append('{');
             for (Iterator<? extends Map.Entry<?, ?>> all = members.entrySet().iterator(); all.hasNext(); ) {
                 Map.Entry<?, ?> member = all.next();
-                quote(String.valueOf(member.getKey()));
-                text.append(':');
+                text.append(Escapes.json(String.valueOf(member.getKey()))).append(':');
                 append(member.getValue());
                 text.append(all.hasNext() ? "," : "");
             }
@@ -55,21 +54,7 @@ final class Json {
         } else if (value instanceof Number || value instanceof Boolean) {
             text.append(value);
         } else {
-            quote(value.toString());
+            text.append(Escapes.json(value.toString()));
         }
-    }
-
-    private void quote(String unquoted) {
-        text.append('"');
-        unquoted.chars().forEach(character -> {
-            if (character == '"' || character == '\\') {
-                text.append('\\').append((char) character);
-            } else if (SafeText.isControl(character)) {
-                text.append(String.format(Locale.ROOT, "\\u%04x", character));
-            } else {
-                text.append((char) character);
-            }
-        });
-        text.append('"');
     }
 }

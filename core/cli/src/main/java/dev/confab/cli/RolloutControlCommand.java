@@ -2,6 +2,7 @@ package dev.confab.cli;
 
 import dev.confab.Confab;
 import dev.confab.RolloutControl;
+import dev.confab.internal.text.Escapes;
 import dev.confab.model.Outcome;
 import dev.confab.rollout.RolloutStatus;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +32,7 @@ abstract class RolloutControlCommand extends ClusterCommand {
         Outcome outcome = await(action.apply(rollout));
         RolloutStatus status = rollout.status();
         Report written = Report.of(confab, status.namespaces(), outcome);
-        String text = written.text() + SafeText.line(status.toString()) + "\n";
+        String text = written.text() + Escapes.line(status.toString()) + "\n";
         return new Report(ExitCode.DONE, text, written.complaint(), written.json());
     }
 

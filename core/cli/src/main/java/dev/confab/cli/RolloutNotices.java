@@ -2,6 +2,7 @@ package dev.confab.cli;
 
 import dev.confab.Confab;
 import dev.confab.DryRun;
+import dev.confab.internal.text.Escapes;
 import dev.confab.model.Outcome;
 import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.RolloutStatus;
@@ -92,7 +93,7 @@ record RolloutNotices(String verb, List<RolloutStatus> aborted, List<RolloutStat
     }
 
     private static String line(String text) {
-        return SafeText.line(text) + "\n";
+        return Escapes.line(text) + "\n";
     }
 
     private static Map<String, Object> json(RolloutStatus rollout) {

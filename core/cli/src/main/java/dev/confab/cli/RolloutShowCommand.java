@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.Confab;
+import dev.confab.internal.text.Escapes;
 import dev.confab.rollout.Evidence;
 import dev.confab.rollout.RolloutStatus;
 import java.util.Map;
@@ -41,7 +42,7 @@ final class RolloutShowCommand extends ClusterCommand {
                         evidence.silent()));
         json.put("otherNodes", rollout.otherNodes());
         return Report.done(
-                SafeText.line(rollout.toString()) + "\n"
+                Escapes.line(rollout.toString()) + "\n"
                         + Differences.text(rollout.changes().values())
                         + (rollout.phase().isOpen() ? table : ""),
                 json);

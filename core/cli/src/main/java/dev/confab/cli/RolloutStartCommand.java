@@ -3,6 +3,7 @@ package dev.confab.cli;
 import dev.confab.Confab;
 import dev.confab.Rollout;
 import dev.confab.history.Comparison;
+import dev.confab.internal.text.Escapes;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.RolloutPreview;
 import dev.confab.rollout.Step;
@@ -98,7 +99,7 @@ final class RolloutStartCommand extends ClusterCommand {
         String id = await(rollout.start());
         plan.stream()
                 .filter(line -> !program().isJson() || line.startsWith("warning: "))
-                .forEach(line -> program().complain(SafeText.line(line)));
+                .forEach(line -> program().complain(Escapes.line(line)));
         return Report.done(id + "\n", Json.object("id", id, "plan", plan));
     }
 
@@ -114,8 +115,7 @@ final class RolloutStartCommand extends ClusterCommand {
     private static Map.Entry<String, String> pair(String text) {
         int equals = text.indexOf('=');
         if (equals < 0) {
-            throw new IllegalArgumentException(
-                    "a name and its value must be joined by =, found " + SafeText.line(text));
+            throw new IllegalArgumentException("a name and its value must be joined by =, found " + Escapes.line(text));
         }
         return Map.entry(text.substring(0, equals), text.substring(equals + 1));
     }
@@ -124,7 +124,7 @@ final class RolloutStartCommand extends ClusterCommand {
         Collection<Comparison> changes = preview.changes().values();
         Optional<String> refusal = preview.failure().map(Failure::message);
         String plan =
-                preview.plan().stream().map(line -> SafeText.line(line) + "\n").collect(Collectors.joining());
+                preview.plan().stream().map(line -> Escapes.line(line) + "\n").collect(Collectors.joining());
         return new Report(
                 refusal.isEmpty() ? ExitCode.DONE : ExitCode.REFUSED,
                 Differences.text(changes) + (refusal.isEmpty() ? plan : ""),

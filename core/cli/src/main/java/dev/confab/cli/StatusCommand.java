@@ -3,6 +3,7 @@ package dev.confab.cli;
 import dev.confab.Confab;
 import dev.confab.PeerStatus;
 import dev.confab.Status;
+import dev.confab.internal.text.Escapes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +44,7 @@ final class StatusCommand extends ClusterCommand {
         silent.forEach(seed -> table.row("?", "seed", "silent", "?", "?", "never", seed));
         String leader = status.leader().map(name -> "led by " + name).orElse("led by nobody");
         String problem = status.problem()
-                .map(text -> "problem: " + SafeText.line(text) + "\n")
+                .map(text -> "problem: " + Escapes.line(text) + "\n")
                 .orElse("");
         return new Report(
                 status.leader().isPresent() ? ExitCode.DONE : ExitCode.NO_QUORUM,

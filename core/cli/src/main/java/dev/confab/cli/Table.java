@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.internal.text.Escapes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,7 +21,7 @@ final class Table {
 
     Table row(Object... cells) {
         List<String> row = Arrays.stream(cells)
-                .map(cell -> shorten(SafeText.cell(String.valueOf(cell))))
+                .map(cell -> shorten(Escapes.cell(String.valueOf(cell))))
                 .toList();
         for (int i = 0; i < widths.length; i++) {
             widths[i] = Math.max(widths[i], width(row.get(i)));

@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.Confab;
+import dev.confab.internal.text.Escapes;
 import dev.confab.watch.KeyChange;
 import dev.confab.watch.Watch;
 import dev.confab.watch.WatchEvent;
@@ -50,7 +51,7 @@ final class WatchCommand extends ClusterCommand {
 
     private static String line(WatchEvent event, KeyChange change) {
         String reason = event.reason().isEmpty() ? "" : " (" + event.reason() + ")";
-        return SafeText.cell(event.revision() + " " + event.time().truncatedTo(ChronoUnit.SECONDS) + " "
+        return Escapes.cell(event.revision() + " " + event.time().truncatedTo(ChronoUnit.SECONDS) + " "
                 + event.author() + " " + Differences.sentence(change.key(), change.oldValue(), change.newValue())
                 + reason);
     }

@@ -45,9 +45,8 @@ final class KeyCommandsTest {
 
         // then
         assertThat(ended.out())
-                .isEqualTo(
-                        "{\"namespace\":\"get/json\",\"key\":\"a\",\"value\":\"say \\\"hi\\\"\\u000a\",\"version\":1,"
-                                + "\"revision\":" + revision + "}\n");
+                .isEqualTo("{\"namespace\":\"get/json\",\"key\":\"a\",\"value\":\"say \\\"hi\\\"\\n\",\"version\":1,"
+                        + "\"revision\":" + revision + "}\n");
     }
 
     @Test

@@ -29,12 +29,6 @@ class TextsTest {
     }
 
     @Test
-    void shouldShowWhatMovesTheCursorOrTurnsTheText() {
-        assertThat(SafeText.cell("a\u001b[2J\u202e\u0085\t\\")).isEqualTo("a\\u001b[2J\\u202e\\u0085\\t\\\\");
-        assertThat(SafeText.line("a\\n\u0007")).isEqualTo("a\\n\\u0007");
-    }
-
-    @Test
     void shouldWriteJsonOnOneLine() {
         assertThat(Json.write(Json.object(
                         "text",
@@ -45,7 +39,7 @@ class TextsTest {
                         null,
                         "list",
                         List.of(1, true, Json.object()))))
-                .isEqualTo("{\"text\":\"\\\"\\\\\\u000a\u4f60\",\"list\":[1,true,{}]}");
+                .isEqualTo("{\"text\":\"\\\"\\\\\\n\u4f60\",\"list\":[1,true,{}]}");
     }
 
     @Test

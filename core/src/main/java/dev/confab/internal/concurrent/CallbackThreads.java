@@ -1,5 +1,6 @@
 package dev.confab.internal.concurrent;
 
+import dev.confab.internal.text.Log;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The threads of a node on which code of the application runs: dependents of futures, listeners, decoders. Each kind has a {@link
@@ -24,7 +23,7 @@ public final class CallbackThreads {
 
     static final long NEVER = Long.MAX_VALUE;
 
-    private static final Logger log = LoggerFactory.getLogger(CallbackThreads.class);
+    private static final Log log = Log.of(CallbackThreads.class);
     private static final long IDLE_SECONDS = 30;
     private static final long WARNING_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int NAMED_MAX = 3;

@@ -1,5 +1,6 @@
 package dev.confab.internal.format;
 
+import dev.confab.internal.text.Escapes;
 import java.util.List;
 import java.util.Map;
 
@@ -18,7 +19,7 @@ public final class JsonWriter {
 
     private void append(Tree tree, String lineBreak) {
         if (tree instanceof Scalar scalar) {
-            out.append(QuotedText.quote(scalar.text()));
+            out.append(Escapes.json(scalar.text()));
         } else if (tree instanceof Sequence sequence) {
             appendSequence(sequence.elements(), lineBreak);
         } else if (tree instanceof Mapping mapping) {
@@ -30,7 +31,7 @@ public final class JsonWriter {
         String separator = "{";
         for (Map.Entry<String, Tree> entry : entries.entrySet()) {
             out.append(separator).append(lineBreak).append("  ");
-            out.append(QuotedText.quote(entry.getKey())).append(": ");
+            out.append(Escapes.json(entry.getKey())).append(": ");
             append(entry.getValue(), lineBreak + "  ");
             separator = ",";
         }

@@ -1,5 +1,6 @@
 package dev.confab.internal.format;
 
+import dev.confab.internal.text.Escapes;
 import java.util.SortedMap;
 
 /**
@@ -52,7 +53,7 @@ public final class PropertiesWriter {
                 if (c >= 0x20 && c < 0x7f) {
                     out.append(c);
                 } else {
-                    QuotedText.appendUnicode(out, c);
+                    out.append(Escapes.unicode(c));
                 }
             }
         }

@@ -1,5 +1,6 @@
 package dev.confab.internal.format;
 
+import dev.confab.internal.text.Escapes;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,7 +50,7 @@ public final class YamlWriter {
 
     private void appendBelow(Tree tree, String indent) {
         if (tree instanceof Scalar scalar) {
-            out.append(' ').append(QuotedText.quote(scalar.text())).append('\n');
+            out.append(' ').append(Escapes.json(scalar.text())).append('\n');
         } else if (tree instanceof Sequence sequence) {
             out.append('\n');
             appendSequence(sequence.elements(), indent + "  ");
@@ -60,7 +61,7 @@ public final class YamlWriter {
     }
 
     private void appendKey(String name, String indent) {
-        String key = isPlain(name) ? name : QuotedText.quote(name);
+        String key = isPlain(name) ? name : Escapes.json(name);
         if (key.length() > SIMPLE_KEY_CHARS_MAX) {
             out.append("? ").append(key).append('\n').append(indent).append(':');
         } else {

@@ -2,6 +2,7 @@ package dev.confab.internal.health;
 
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.State;
+import dev.confab.internal.text.Log;
 import dev.confab.model.ClosedException;
 import java.time.Clock;
 import java.time.Duration;
@@ -14,8 +15,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Gives a node that starts with a copy on its disk a moment to hear what is new. An application binds pool sizes and addresses once, right
@@ -29,7 +28,7 @@ final class StartupRefresh {
     /** How many times as long a node without others may take: it waits for its own log only, and a busy machine is slow to open it. */
     static final int ALONE_FACTOR = 4;
 
-    private static final Logger log = LoggerFactory.getLogger(StartupRefresh.class);
+    private static final Log log = Log.of(StartupRefresh.class);
 
     private final String node;
     private final Replica replica;

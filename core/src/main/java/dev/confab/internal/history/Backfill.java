@@ -5,6 +5,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.replica.DelayedExecutor;
 import dev.confab.internal.replica.DiskFailure;
+import dev.confab.internal.text.Log;
 import dev.confab.model.ChainMismatchException;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,8 +16,6 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Asks peers for the commits before those that came here, after a snapshot as a rule: one question at a time, backwards. Each answer
@@ -33,7 +32,7 @@ final class Backfill {
 
     static final Duration PAUSE_MAX = Duration.ofMinutes(5);
 
-    private static final Logger log = LoggerFactory.getLogger(Backfill.class);
+    private static final Log log = Log.of(Backfill.class);
 
     private final PeerId node;
     private final HistoryStore historyStore;

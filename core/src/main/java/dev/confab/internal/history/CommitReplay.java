@@ -4,17 +4,16 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
+import dev.confab.internal.text.Log;
 import dev.confab.model.ChainMismatchException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Brings a copy of the configuration up to date with the commits that follow it in the files of a history. Confined to one thread. */
 final class CommitReplay {
 
-    private static final Logger log = LoggerFactory.getLogger(CommitReplay.class);
+    private static final Log log = Log.of(CommitReplay.class);
 
     private State state;
 

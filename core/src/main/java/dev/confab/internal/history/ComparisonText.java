@@ -1,6 +1,7 @@
 package dev.confab.internal.history;
 
 import dev.confab.history.Comparison;
+import dev.confab.internal.text.Escapes;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +19,18 @@ public record ComparisonText(Comparison comparison, Predicate<String> isSecret) 
             String before = before(key);
             String after = after(key);
             if (before != null) {
-                text.append('-').append(key).append('=').append(oneLine(before)).append('\n');
+                text.append('-')
+                        .append(key)
+                        .append('=')
+                        .append(Escapes.cell(before))
+                        .append('\n');
             }
             if (after != null) {
-                text.append('+').append(key).append('=').append(oneLine(after)).append('\n');
+                text.append('+')
+                        .append(key)
+                        .append('=')
+                        .append(Escapes.cell(after))
+                        .append('\n');
             }
         }
         return text.toString();
@@ -56,10 +65,5 @@ public record ComparisonText(Comparison comparison, Predicate<String> isSecret) 
 
     private @Nullable String shown(String key, @Nullable String value) {
         return value == null || !isSecret.test(key) ? value : HIDDEN;
-    }
-
-    /** A value of several lines must not look like several keys. */
-    private static String oneLine(String value) {
-        return value.replace("\\", "\\\\").replace("\n", "\\n").replace("\r", "\\r");
     }
 }

@@ -19,6 +19,7 @@ import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.Request;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -34,8 +35,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The commits that this node applied, with the values that they replaced: bounded, the oldest goes, when the cluster agrees to let go
@@ -55,7 +54,7 @@ public final class History implements ReplicaObserver, AutoCloseable {
     /** How many steps may wait before the node loop takes them in itself. */
     static final int WAITING_MAX = 10_000;
 
-    private static final Logger log = LoggerFactory.getLogger(History.class);
+    private static final Log log = Log.of(History.class);
     private static final Duration DELAY = Duration.ofMillis(50);
 
     /** Until it reads its files, if nobody asks before: an application that starts has better use for the processors. */

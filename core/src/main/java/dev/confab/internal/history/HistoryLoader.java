@@ -3,9 +3,8 @@ package dev.confab.internal.history;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.replica.DiskFailure;
 import dev.confab.internal.state.State;
+import dev.confab.internal.text.Log;
 import java.io.IOException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Takes over what the last run left in the files of a history. Confined to who writes there; blocks on the disk. */
 record HistoryLoader(PeerId node, LockedHistoryState lockedHistoryState, LabelSnapshotCopier labelled) {
@@ -13,7 +12,7 @@ record HistoryLoader(PeerId node, LockedHistoryState lockedHistoryState, LabelSn
     /** What is known when the files lead nowhere. */
     static final long NO_GENERATION = -1;
 
-    private static final Logger log = LoggerFactory.getLogger(HistoryLoader.class);
+    private static final Log log = Log.of(HistoryLoader.class);
 
     /** Returns of which generation the files are; {@link #NO_GENERATION} where they do not lead to the latest state. */
     long load(HistorySegments files) {

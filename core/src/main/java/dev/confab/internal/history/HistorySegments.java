@@ -3,6 +3,7 @@ package dev.confab.internal.history;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.wire.MalformedException;
+import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,8 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The files of a history, one behind the other without a gap: what is dropped is dropped from the front, a file at a time.
@@ -22,7 +21,7 @@ final class HistorySegments {
     /** How many files a history at its bound has, about. */
     static final int SEGMENTS = 16;
 
-    private static final Logger log = LoggerFactory.getLogger(HistorySegments.class);
+    private static final Log log = Log.of(HistorySegments.class);
 
     private final PeerId node;
     private final Path directory;

@@ -6,11 +6,10 @@ import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.CompactionRevisions;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.text.Log;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What a history knows: its index, the labelled copies, and the state to which they lead. Takes in what the node applied. Confined
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class HistoryState {
 
-    private static final Logger log = LoggerFactory.getLogger(HistoryState.class);
+    private static final Log log = Log.of(HistoryState.class);
 
     private final PeerId node;
     private final HistoryIndex index;

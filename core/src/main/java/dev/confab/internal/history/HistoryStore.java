@@ -5,13 +5,12 @@ import dev.confab.history.HistoryOptions;
 import dev.confab.internal.replica.CommitLog;
 import dev.confab.internal.replica.DiskFailure;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What is known, together with the files in which it lies: they are read before the first look, and written when asked. Where there
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class HistoryStore implements HistoryStateAccess, CommitLog {
 
-    private static final Logger log = LoggerFactory.getLogger(HistoryStore.class);
+    private static final Log log = Log.of(HistoryStore.class);
     private static final long NO_COPY = Long.MAX_VALUE;
 
     private final PeerId node;

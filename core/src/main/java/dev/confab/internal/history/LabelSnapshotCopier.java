@@ -2,12 +2,11 @@ package dev.confab.internal.history;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.wire.MalformedException;
+import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes the labelled copies that {@link LabelSnapshots} wants, and brings them to disk and back. Thread-safe; blocks on the disk, with no lock
@@ -15,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LabelSnapshotCopier {
 
-    private static final Logger log = LoggerFactory.getLogger(LabelSnapshotCopier.class);
+    private static final Log log = Log.of(LabelSnapshotCopier.class);
 
     private final PeerId node;
     private final LockedHistoryState lockedHistoryState;

@@ -8,6 +8,7 @@ import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.text.Log;
 import dev.confab.model.VersionedValue;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,8 +18,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The labelled revisions that this node keeps: each is copied whole when it hears of the label, while the history still leads there,
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LabelSnapshots {
 
-    private static final Logger log = LoggerFactory.getLogger(LabelSnapshots.class);
+    private static final Log log = Log.of(LabelSnapshots.class);
 
     private final PeerId node;
     private final StoredLabelSnapshots copies;

@@ -7,6 +7,7 @@ import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.replica.GroupedCommit;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.text.Log;
 import dev.confab.model.VersionedValue;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
@@ -24,8 +25,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The records that one read needs. Opens its files for itself: a thread that is interrupted while it reads closes what it reads
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RecordReader implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger(RecordReader.class);
+    private static final Log log = Log.of(RecordReader.class);
 
     private final Map<Long, RecordLocation> bodies = new HashMap<>();
     private final Map<Path, FileChannel> open = new HashMap<>();

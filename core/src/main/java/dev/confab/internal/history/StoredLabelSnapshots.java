@@ -2,6 +2,7 @@ package dev.confab.internal.history;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.history.LabelSnapshot.Place;
+import dev.confab.internal.text.Log;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,8 +14,6 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The copies of labelled revisions, within a bound: past it the oldest goes. What went is remembered, or the next change would have it
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class StoredLabelSnapshots {
 
-    private static final Logger log = LoggerFactory.getLogger(StoredLabelSnapshots.class);
+    private static final Log log = Log.of(StoredLabelSnapshots.class);
 
     private final PeerId node;
     private final long bytesMax;

@@ -9,6 +9,7 @@ import dev.confab.internal.state.Limits;
 import dev.confab.internal.state.Request;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.InterruptedRollouts;
+import dev.confab.internal.text.Log;
 import dev.confab.model.RequestId;
 import java.util.List;
 import java.util.Random;
@@ -16,8 +17,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * On the leader: proposes the first commit of a cluster, which gives it its identity, or of a recovered one, which gives it its epoch. It
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class FirstCommitProposer {
 
-    private static final Logger log = LoggerFactory.getLogger(FirstCommitProposer.class);
+    private static final Log log = Log.of(FirstCommitProposer.class);
 
     private final Replica replica;
     private final Limits limits;

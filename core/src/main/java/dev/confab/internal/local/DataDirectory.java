@@ -5,6 +5,7 @@ import dev.confab.internal.journal.NewerFormatException;
 import dev.confab.internal.journal.RealDisk;
 import dev.confab.internal.raft.storage.RaftFiles;
 import dev.confab.internal.replica.DiskCopy;
+import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,8 +18,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A node's place on disk: locked for it alone and marked with its identity. Where there is a copy that can be read, but the disk is
@@ -37,7 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataDirectory implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger(DataDirectory.class);
+    private static final Log log = Log.of(DataDirectory.class);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final Path path;

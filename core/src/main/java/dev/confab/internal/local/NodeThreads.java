@@ -9,6 +9,7 @@ import dev.confab.internal.gossip.NodeLoop;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.Stepper;
 import dev.confab.internal.replica.DelayedExecutor;
+import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +19,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A node's own threads, each a daemon and named for what it does: the loop, which steps the protocols and applies commits; the one that
@@ -34,7 +33,7 @@ public final class NodeThreads {
     /** How many settings are made at a time if no decoder blocks. */
     static final int SETTING_THREADS = 2;
 
-    private static final Logger log = LoggerFactory.getLogger(NodeThreads.class);
+    private static final Log log = Log.of(NodeThreads.class);
     private static final int IDLE_SECONDS = 30;
 
     private final PeerId node;

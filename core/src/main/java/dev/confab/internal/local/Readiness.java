@@ -1,5 +1,6 @@
 package dev.confab.internal.local;
 
+import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -8,8 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Whether a node has a configuration to serve, what it waits for if not, and what went wrong for good. Thread-safe. */
 public final class Readiness {
@@ -17,7 +16,7 @@ public final class Readiness {
     /** What a node waits for unless more is known. */
     public static final String FIRST_STATE = "the first state of the cluster";
 
-    private static final Logger log = LoggerFactory.getLogger(Readiness.class);
+    private static final Log log = Log.of(Readiness.class);
 
     private final String node;
     private final CompletableFuture<Void> first = new CompletableFuture<>();

@@ -11,6 +11,7 @@ import dev.confab.internal.journal.FormatVersion;
 import dev.confab.internal.journal.NewerFormatException;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.replica.DurableFile;
+import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -21,8 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Where the other members of the group were last, on disk. Voters that all stop find each other again by it, though none of them
@@ -33,7 +32,7 @@ public final class VoterAddressFile {
 
     static final String FILE = "fellows";
 
-    private static final Logger log = LoggerFactory.getLogger(VoterAddressFile.class);
+    private static final Log log = Log.of(VoterAddressFile.class);
     private static final int FORMAT = 1;
     private static final int TEXT_BYTES_MAX = 64 + 1 + 3 * 255 + 10;
 

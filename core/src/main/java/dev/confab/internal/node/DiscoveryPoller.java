@@ -3,14 +3,13 @@ package dev.confab.internal.node;
 import dev.confab.gossip.Discovery;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Asks a {@link Discovery} every few seconds, on a thread that is there for nothing else, for it may block. Only a node with a
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DiscoveryPoller implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger(DiscoveryPoller.class);
+    private static final Log log = Log.of(DiscoveryPoller.class);
 
     private final PeerId node;
     private final Discovery discovery;

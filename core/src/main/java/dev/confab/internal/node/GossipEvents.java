@@ -11,18 +11,17 @@ import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.health.ConnectionMonitor;
 import dev.confab.internal.local.PeerRejections;
 import dev.confab.internal.local.Readiness;
+import dev.confab.internal.text.Log;
 import dev.confab.internal.voters.PeerProgress;
 import dev.confab.internal.voters.VoterLifecycle;
 import dev.confab.internal.watch.ListenerRegistry;
 import dev.confab.runtime.PeerEvent;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Who on this node hears of what the gossip has to tell. Called on the node loop. */
 final class GossipEvents implements GossipListener {
 
-    private static final Logger log = LoggerFactory.getLogger(GossipEvents.class);
+    private static final Log log = Log.of(GossipEvents.class);
 
     private final PeerId self;
     private final ListenerRegistry<PeerEvent> watches;

@@ -4,6 +4,7 @@ import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.raft.VoterId;
+import dev.confab.internal.text.Log;
 import dev.confab.internal.voters.VoterChangeRequest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -12,8 +13,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What a node does for the others before it stops: lets another lead, gives its seat away, says goodbye. None of it
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class GracefulLeave {
 
-    private static final Logger log = LoggerFactory.getLogger(GracefulLeave.class);
+    private static final Log log = Log.of(GracefulLeave.class);
 
     /** Without a leader nobody gives the seat away; that is not waited for longer than it takes to elect one. */
     private static final Duration RELEASE_MAX = Duration.ofSeconds(2);

@@ -40,6 +40,7 @@ import dev.confab.internal.rollout.RolloutDriver;
 import dev.confab.internal.settings.LinkedRecords;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
+import dev.confab.internal.text.Log;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.PeerProgress;
 import dev.confab.internal.voters.RulesUpgrade;
@@ -73,8 +74,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One running node: makes its parts, steps them and ends them. Hands them their clocks and random
@@ -82,7 +81,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Node implements AutoCloseable {
 
-    private static final Logger log = LoggerFactory.getLogger(Node.class);
+    private static final Log log = Log.of(Node.class);
     private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(5);
 
     private final NodeOptions options;

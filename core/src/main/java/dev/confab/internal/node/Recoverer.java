@@ -14,6 +14,7 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.InterruptedRollouts;
+import dev.confab.internal.text.Log;
 import dev.confab.runtime.Recovered;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -22,8 +23,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Begins a new epoch on a stopped node's directory, for a cluster whose majority is lost for good: looks around as a
@@ -36,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Recoverer {
 
-    private static final Logger log = LoggerFactory.getLogger(Recoverer.class);
+    private static final Log log = Log.of(Recoverer.class);
     private static final long LOOK_MILLIS = 50;
     private static final Duration SYNC_MAX = Duration.ofSeconds(2);
 

@@ -13,6 +13,7 @@ import dev.confab.internal.replica.DiskCopy;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.InterruptedRollouts;
+import dev.confab.internal.text.Log;
 import dev.confab.runtime.Restored;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,8 +21,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Random;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Puts a backup into the directory of a node that was in no cluster yet, and makes that node the only voter of the next epoch.
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Restorer {
 
-    private static final Logger log = LoggerFactory.getLogger(Restorer.class);
+    private static final Log log = Log.of(Restorer.class);
     private static final Address UNKNOWN = new Address("unknown", 0);
 
     private Restorer() {}

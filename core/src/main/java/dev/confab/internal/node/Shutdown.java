@@ -1,6 +1,7 @@
 package dev.confab.internal.node;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -8,8 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A node's end, in stages under one deadline. Each stage must be over by its own moment, counted from the beginning of the whole;
@@ -21,7 +20,7 @@ final class Shutdown {
     /** How long a node may take to close, less what a busy machine adds to it. */
     static final Duration TIME_MAX = Duration.ofMillis(4_500);
 
-    private static final Logger log = LoggerFactory.getLogger(Shutdown.class);
+    private static final Log log = Log.of(Shutdown.class);
     private static final int WHOLE = 100;
 
     private final Duration timeMax;

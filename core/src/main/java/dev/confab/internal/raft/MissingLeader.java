@@ -2,13 +2,12 @@ package dev.confab.internal.raft;
 
 import dev.confab.internal.raft.engine.ContextState;
 import dev.confab.internal.raft.engine.GuardedRaftContext;
+import dev.confab.internal.text.Log;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Says in the log, once, that a voter has had no leader for a while, and once that it has one again. Confined to the engine's thread. */
 public final class MissingLeader {
@@ -16,7 +15,7 @@ public final class MissingLeader {
     /** An election takes a second or two. */
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    private static final Logger log = LoggerFactory.getLogger(MissingLeader.class);
+    private static final Log log = Log.of(MissingLeader.class);
 
     private final GuardedRaftContext context;
     private final LongSupplier nanoTime;

@@ -14,6 +14,7 @@ import dev.confab.internal.raft.engine.LedgerType;
 import dev.confab.internal.raft.guard.EngineDefect;
 import dev.confab.internal.raft.storage.AcknowledgedPositionStore;
 import dev.confab.internal.raft.storage.ConfigurationFile;
+import dev.confab.internal.text.Log;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.storage.system.Configuration;
 import java.io.IOException;
@@ -35,8 +36,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A voter of the Raft group: takes proposals while its {@link Engine} leads, and changes and tells who votes.
@@ -44,7 +43,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftLedger implements Ledger {
 
-    private static final Logger log = LoggerFactory.getLogger(RaftLedger.class);
+    private static final Log log = Log.of(RaftLedger.class);
     private static final long CLOSE_SECONDS_MAX = 2;
 
     private final VoterId self;

@@ -1,6 +1,7 @@
 package dev.confab.internal.raft;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -10,8 +11,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A voter that comes back by itself when its disk does. After a failure of the disk (full, broken, read-only) it steps down:
@@ -23,7 +22,7 @@ public final class ReopeningLedger implements Ledger {
     /** How long it waits before it tries the disk again. */
     static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private static final Logger log = LoggerFactory.getLogger(ReopeningLedger.class);
+    private static final Log log = Log.of(ReopeningLedger.class);
 
     private final PeerId self;
     private final Opener opener;

@@ -11,12 +11,11 @@ import dev.confab.internal.state.NewerRulesException;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.StateMachine;
+import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The state machine at work: applies the log's entries, tells the commits, answers what was proposed here, and goes into and
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplicatedStateMachine {
 
-    private static final Logger log = LoggerFactory.getLogger(ReplicatedStateMachine.class);
+    private static final Log log = Log.of(ReplicatedStateMachine.class);
 
     private final String node;
     private final Host host;

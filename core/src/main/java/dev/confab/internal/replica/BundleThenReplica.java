@@ -2,9 +2,8 @@ package dev.confab.internal.replica;
 
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
+import dev.confab.internal.text.Log;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Shows a bundle until it is lifted, and the replica from then on. What the replica applies meanwhile stays unseen: the first
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BundleThenReplica implements ReadableState, ReplicaObserver {
 
-    private static final Logger log = LoggerFactory.getLogger(BundleThenReplica.class);
+    private static final Log log = Log.of(BundleThenReplica.class);
 
     private final Replica replica;
     private final ReplicaObservers observers;

@@ -3,6 +3,7 @@ package dev.confab.internal.replica;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
+import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,8 +12,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The replica's state on this node's disk, so that a restart serves at once, whoever else is reachable. It lags behind the
@@ -34,7 +33,7 @@ public final class DiskCopy implements ReplicaObserver, AutoCloseable {
 
     static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
-    private static final Logger log = LoggerFactory.getLogger(DiskCopy.class);
+    private static final Log log = Log.of(DiskCopy.class);
     private static final int PAUSE_PER_WRITE = 9;
 
     private final PeerId node;

@@ -6,6 +6,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.CommitCodec;
+import dev.confab.internal.text.Log;
 import dev.confab.model.ChainMismatchException;
 import dev.confab.replica.BoundExceededException;
 import java.time.Clock;
@@ -15,8 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * This node's copy of the configuration. Commits are applied in revision order, without gaps and without repeats, and never
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Replica implements ReadableState {
 
-    private static final Logger log = LoggerFactory.getLogger(Replica.class);
+    private static final Log log = Log.of(Replica.class);
 
     private final PeerId node;
     private final Clock clock;

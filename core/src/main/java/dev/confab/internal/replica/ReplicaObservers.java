@@ -2,16 +2,15 @@ package dev.confab.internal.replica;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.state.State;
+import dev.confab.internal.text.Log;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The observers of one state, told in the order in which they were added. One that throws is logged; the others are still told. */
 final class ReplicaObservers {
 
-    private static final Logger log = LoggerFactory.getLogger(ReplicaObservers.class);
+    private static final Log log = Log.of(ReplicaObservers.class);
 
     private final PeerId node;
     private final List<ReplicaObserver> observers = new CopyOnWriteArrayList<>();

@@ -6,6 +6,7 @@ import dev.confab.internal.journal.FormatVersion;
 import dev.confab.internal.journal.NewerFormatException;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.StateCodec;
+import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -17,8 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * {@code replica.snapshot}: a magic word, the format's version, the length of what follows, the state. A write replaces it
@@ -38,7 +37,7 @@ final class SnapshotFile {
     static final String PREVIOUS = NAME + ".previous";
     static final int DAMAGED_FILES_MAX = 10;
 
-    private static final Logger log = LoggerFactory.getLogger(SnapshotFile.class);
+    private static final Log log = Log.of(SnapshotFile.class);
     private static final byte[] MAGIC = "confab-r".getBytes(StandardCharsets.US_ASCII);
     private static final int FORMAT = 1;
     private static final int HEADER_BYTES = MAGIC.length + Integer.BYTES + Long.BYTES;

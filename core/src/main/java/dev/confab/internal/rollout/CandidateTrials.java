@@ -10,6 +10,7 @@ import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.internal.text.Log;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,8 +22,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes the candidates of the rollouts that include this node, watches how the application fares, and gives them up if it is unwell and
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // saving does not fail, and only taking waits for it
 final class CandidateTrials implements CandidateFaults {
 
-    private static final Logger log = LoggerFactory.getLogger(CandidateTrials.class);
+    private static final Log log = Log.of(CandidateTrials.class);
     private static final long STEP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Writes of this node wait for the candidates, so a disk or check that hangs must not hold these back. */

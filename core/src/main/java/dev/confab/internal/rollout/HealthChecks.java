@@ -1,6 +1,7 @@
 package dev.confab.internal.rollout;
 
 import dev.confab.internal.state.NameRules;
+import dev.confab.internal.text.Log;
 import dev.confab.replica.BoundExceededException;
 import dev.confab.rollout.HealthCheck;
 import dev.confab.watch.Subscription;
@@ -14,8 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The checks of the application. They run on the threads for listeners, and only while the node has candidates or is about to take some. Thread-safe. */
 final class HealthChecks {
@@ -23,7 +22,7 @@ final class HealthChecks {
     static final int CHECKS_MAX = 100;
     static final Duration RUN_MAX = Duration.ofSeconds(10);
 
-    private static final Logger log = LoggerFactory.getLogger(HealthChecks.class);
+    private static final Log log = Log.of(HealthChecks.class);
 
     private final Executor executor;
     private final List<Check> checks = new CopyOnWriteArrayList<>();

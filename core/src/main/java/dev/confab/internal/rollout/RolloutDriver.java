@@ -22,6 +22,7 @@ import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.internal.text.Log;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterProtocol;
 import dev.confab.internal.write.BatchFactory;
@@ -42,8 +43,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * On the leader: asks the nodes of open rollouts in rounds, and proposes what each {@link RolloutJudge} decides. It proposes to its
@@ -51,7 +50,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RolloutDriver implements Steppable {
 
-    private static final Logger log = LoggerFactory.getLogger(RolloutDriver.class);
+    private static final Log log = Log.of(RolloutDriver.class);
     private static final long ROUND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Rounds with many nodes are farther apart: 200 questions a second on average. */

@@ -2,6 +2,7 @@ package dev.confab.internal.rollout;
 
 import dev.confab.internal.replica.DurableFile;
 import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -13,8 +14,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The file {@code trials}: for each rollout, how the {@link LastRun} of this node ended. A death is written down in advance, and
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TrialsFile {
 
-    private static final Logger log = LoggerFactory.getLogger(TrialsFile.class);
+    private static final Log log = Log.of(TrialsFile.class);
     private static final String HEADER = "confab trials ";
     private static final int FORMAT = 1;
 

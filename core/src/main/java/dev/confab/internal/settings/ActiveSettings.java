@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.text.Log;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.util.HashMap;
@@ -9,8 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The settings that a node keeps up to date: those that somebody refers to, and of too many of them those that were made, or read
@@ -27,7 +26,7 @@ final class ActiveSettings {
     /** How many are asked in vain whether they can rest, before one more than allowed is kept: others listen to them. */
     private static final int ASKED_MAX = 32;
 
-    private static final Logger log = LoggerFactory.getLogger(ActiveSettings.class);
+    private static final Log log = Log.of(ActiveSettings.class);
 
     private final String node;
     private final int max;

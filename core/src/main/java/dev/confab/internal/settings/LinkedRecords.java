@@ -1,11 +1,10 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.text.Log;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.runtime.ObjectMethods;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Before version 18 the JDK keeps a reference to the record class whose {@code equals}, {@code hashCode} or {@code toString} it linked
@@ -13,7 +12,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LinkedRecords {
 
-    private static final Logger log = LoggerFactory.getLogger(LinkedRecords.class);
+    private static final Log log = Log.of(LinkedRecords.class);
     private static final int FIXED_IN = 18;
 
     private LinkedRecords() {}

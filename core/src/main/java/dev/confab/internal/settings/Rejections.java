@@ -1,6 +1,7 @@
 package dev.confab.internal.settings;
 
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.text.Log;
 import dev.confab.internal.watch.ListenerRegistry;
 import dev.confab.model.VersionedValue;
 import dev.confab.settings.Origin;
@@ -20,8 +21,6 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** What settings do not take, and why; says each once. Thread-safe. To say who wrote a value takes time: not on the node loop. */
 final class Rejections {
@@ -29,7 +28,7 @@ final class Rejections {
     /** How many are remembered as said; handles that are made again and again find the same value bad again and again. */
     private static final int SAID_MAX = 10_000;
 
-    private static final Logger log = LoggerFactory.getLogger(Rejections.class);
+    private static final Log log = Log.of(Rejections.class);
 
     private final String node;
     private final LongFunction<Optional<Commit>> commits;

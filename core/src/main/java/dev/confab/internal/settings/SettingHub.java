@@ -6,6 +6,7 @@ import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.LayeredViews;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.text.Log;
 import dev.confab.settings.Rejection;
 import dev.confab.settings.Setting;
 import dev.confab.settings.ValueType;
@@ -25,8 +26,6 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a node: makes them, and sees which of them a commit may change. Thread-safe, but for the observer's methods
@@ -40,7 +39,7 @@ public final class SettingHub implements LayeredViews.Observer {
 
     private static final long LOOK_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private static final Logger log = LoggerFactory.getLogger(SettingHub.class);
+    private static final Log log = Log.of(SettingHub.class);
 
     private final String node;
     private final LayeredViews views;

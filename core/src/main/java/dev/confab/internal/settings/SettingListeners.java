@@ -1,13 +1,12 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.text.Log;
 import dev.confab.model.ClosedException;
 import dev.confab.replica.BoundExceededException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** How many listeners the settings of a node have. Holds these settings, so that who only listens is called. Thread-safe. */
 final class SettingListeners {
@@ -15,7 +14,7 @@ final class SettingListeners {
     /** With how many listeners to one setting somebody has probably forgotten to close them. */
     private static final int MANY = 1_000;
 
-    private static final Logger log = LoggerFactory.getLogger(SettingListeners.class);
+    private static final Log log = Log.of(SettingListeners.class);
 
     private final String node;
     private final Executor executor;

@@ -3,6 +3,7 @@ package dev.confab.internal.settings;
 import dev.confab.internal.concurrent.CallTotals;
 import dev.confab.internal.concurrent.CoalescingTask;
 import dev.confab.internal.replica.CandidateFaults;
+import dev.confab.internal.text.Log;
 import dev.confab.settings.SettingListener;
 import dev.confab.watch.Subscription;
 import dev.confab.watch.Told;
@@ -12,13 +13,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Brings a setting's newest value to one listener. Thread-safe; user code runs with no lock held. */
 final class SettingSubscription<T> implements Subscription {
 
-    private static final Logger log = LoggerFactory.getLogger(SettingSubscription.class);
+    private static final Log log = Log.of(SettingSubscription.class);
 
     private final SettingUpdater<T> updater;
     private final SettingListener<? super T> listener;

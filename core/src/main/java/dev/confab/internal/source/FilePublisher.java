@@ -1,6 +1,7 @@
 package dev.confab.internal.source;
 
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.text.Log;
 import dev.confab.model.ClosedException;
 import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.LimitExceededException;
@@ -18,8 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One source, step by step: looks at the files, and publishes what has come to rest if it is news. Has no thread and no clock of its
@@ -36,7 +35,7 @@ public final class FilePublisher {
     /** After so many lost conditions in a row the source waits before it tries again. */
     static final int CONFLICTS_MAX = 3;
 
-    private static final Logger log = LoggerFactory.getLogger(FilePublisher.class);
+    private static final Log log = Log.of(FilePublisher.class);
 
     private final SourceOptions options;
     private final SourceOptions.Timing timing;

@@ -1,14 +1,13 @@
 package dev.confab.internal.source;
 
 import dev.confab.internal.concurrent.CoalescingTask;
+import dev.confab.internal.text.Log;
 import dev.confab.source.SourceProblem;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What is wrong with a source at present; each new problem is logged and told once, in order. Confined to the source's thread, but for the
@@ -19,7 +18,7 @@ final class ProblemReports {
     /** How many problems wait for a listener that is slow; of more than that the oldest are dropped. */
     static final int UNTOLD_MAX = 100;
 
-    private static final Logger log = LoggerFactory.getLogger(ProblemReports.class);
+    private static final Log log = Log.of(ProblemReports.class);
 
     private final String node;
     private final String source;

@@ -1,5 +1,7 @@
 package dev.confab.internal.statuspage;
 
+import dev.confab.internal.text.Escapes;
+
 /** HTML under construction. All values are written as text, so that none of them can be markup. Confined to one thread. */
 final class Html {
 
@@ -11,7 +13,7 @@ final class Html {
         for (Object value : values) {
             int at = markup.indexOf("{}", from);
             out.append(markup, from, at);
-            appendText(VisibleText.of(String.valueOf(value)));
+            appendText(Escapes.line(String.valueOf(value)));
             from = at + 2;
         }
         out.append(markup, from, markup.length()).append('\n');

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.node.Node;
+import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -16,13 +17,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Brings requests to the {@link PageRouter} and its answers back. Thread-safe. */
 final class PageServer {
 
-    private static final Logger log = LoggerFactory.getLogger(PageServer.class);
+    private static final Log log = Log.of(PageServer.class);
     private static final int BACKLOG = 50;
     private static final Duration REQUEST_MAX = Duration.ofSeconds(10);
     private static final int IDLE_SECONDS = 10;

@@ -1,8 +1,8 @@
 package dev.confab.internal.statuspage;
 
+import dev.confab.internal.text.Escapes;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a record as a JSON object: its parts by name, without those that are null. Confined to one thread. */
@@ -26,7 +26,7 @@ final class RecordJson {
         } else if (value instanceof Number || value instanceof Boolean) {
             out.append(value);
         } else {
-            appendText(value.toString());
+            out.append(Escapes.json(value.toString()));
         }
     }
 
@@ -61,20 +61,5 @@ final class RecordJson {
             separator = ",";
         }
         out.append(']');
-    }
-
-    private void appendText(String text) {
-        out.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                out.append('\\').append(c);
-            } else if (VisibleText.isPlain(c)) {
-                out.append(c);
-            } else {
-                out.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
-            }
-        }
-        out.append('"');
     }
 }

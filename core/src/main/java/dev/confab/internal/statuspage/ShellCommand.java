@@ -1,5 +1,6 @@
 package dev.confab.internal.statuspage;
 
+import dev.confab.internal.text.Escapes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -30,7 +31,7 @@ final class ShellCommand {
     }
 
     private static boolean isWritable(String text) {
-        return text.length() <= CHARS_MAX && text.chars().allMatch(VisibleText::isPlain);
+        return text.length() <= CHARS_MAX && text.chars().allMatch(Escapes::isVisible);
     }
 
     /** What begins with a dash is taken for an option unless two dashes are before it. */

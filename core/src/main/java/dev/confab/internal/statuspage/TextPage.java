@@ -4,6 +4,7 @@ import dev.confab.internal.statuspage.StatusReport.Change;
 import dev.confab.internal.statuspage.StatusReport.KeyChange;
 import dev.confab.internal.statuspage.StatusReport.NamespaceKeys;
 import dev.confab.internal.statuspage.StatusReport.RevisionShare;
+import dev.confab.internal.text.Escapes;
 import java.time.Duration;
 import java.util.List;
 
@@ -150,6 +151,6 @@ final class TextPage {
 
     /** What users wrote must neither begin a new line nor steer the terminal. */
     private void line(String text) {
-        out.append(VisibleText.of(text)).append('\n');
+        out.append(Escapes.line(text)).append('\n');
     }
 }

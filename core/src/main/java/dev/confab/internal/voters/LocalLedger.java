@@ -15,6 +15,7 @@ import dev.confab.internal.raft.RaftLedger;
 import dev.confab.internal.raft.ReopeningLedger;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
+import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A node's own ledger, while it is a member of the group: opened on its directory, heard by the other voters and by nobody else, and
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LocalLedger {
 
-    private static final Logger log = LoggerFactory.getLogger(LocalLedger.class);
+    private static final Log log = Log.of(LocalLedger.class);
 
     private final NodeContext context;
     private final CommitPublisher commitPublisher;

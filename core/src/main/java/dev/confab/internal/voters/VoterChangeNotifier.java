@@ -5,14 +5,13 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
+import dev.confab.internal.text.Log;
 import dev.confab.internal.watch.ListenerRegistry;
 import dev.confab.runtime.PeerEvent;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tells listeners who votes from now on and who does not, once a majority has agreed on it. What is known first is no news.
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class VoterChangeNotifier {
 
-    private static final Logger log = LoggerFactory.getLogger(VoterChangeNotifier.class);
+    private static final Log log = Log.of(VoterChangeNotifier.class);
 
     private final PeerId self;
     private final ListenerRegistry<PeerEvent> watches;

@@ -11,12 +11,11 @@ import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.state.ClusterSettings;
+import dev.confab.internal.text.Log;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What a node is in its cluster: a member of the group that agrees, which has a ledger, or a plain node. A founder is one from
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class VoterLifecycle implements VoterLookup.Part, Steppable {
 
-    private static final Logger log = LoggerFactory.getLogger(VoterLifecycle.class);
+    private static final Log log = Log.of(VoterLifecycle.class);
 
     private static final String EMPTIED =
             "this node was a founder, but its data directory is another one than the founder had, so it follows without a"

@@ -8,6 +8,7 @@ import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.raft.VoterChange;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
+import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +21,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Where the leader's node carries out what the {@link VoterPolicy} decides, one step at a time, and what operators and
@@ -33,7 +32,7 @@ final class VoterReconciler {
     /** How long one step may take to be confirmed. Scaled, except for a handover, during which the leader takes no writes. */
     static final Duration STEP_MAX = Duration.ofSeconds(10);
 
-    private static final Logger log = LoggerFactory.getLogger(VoterReconciler.class);
+    private static final Log log = Log.of(VoterReconciler.class);
     private static final long NOT_LEADING = 0;
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -1,5 +1,6 @@
 package dev.confab.internal.watch;
 
+import dev.confab.internal.text.Log;
 import dev.confab.watch.Subscription;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -9,8 +10,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Those who want to hear of something that happens on a node, each with a mailbox of bounded size. Thread-safe; listeners run on
@@ -24,7 +23,7 @@ public final class ListenerRegistry<E> {
     /** How many listeners there may be. */
     public static final int LISTENERS_MAX = 1_000;
 
-    private static final Logger log = LoggerFactory.getLogger(ListenerRegistry.class);
+    private static final Log log = Log.of(ListenerRegistry.class);
 
     private final String node;
     private final String subject;

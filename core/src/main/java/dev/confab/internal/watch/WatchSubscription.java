@@ -3,6 +3,7 @@ package dev.confab.internal.watch;
 import dev.confab.internal.concurrent.CallTotals;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.text.Log;
 import dev.confab.watch.KeyChange;
 import dev.confab.watch.Listener;
 import dev.confab.watch.Subscription;
@@ -19,8 +20,6 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Brings a mailbox to a listener: at most one task of it is on an executor at a time, so calls never overlap. Thread-safe;
@@ -31,7 +30,7 @@ final class WatchSubscription implements Subscription {
     /** How many events a task brings before it lets the others on its executor have their turn. */
     static final int BATCH_MAX = 64;
 
-    private static final Logger log = LoggerFactory.getLogger(WatchSubscription.class);
+    private static final Log log = Log.of(WatchSubscription.class);
     private static final int LOGGED_KEYS_MAX = 10;
 
     private final String node;

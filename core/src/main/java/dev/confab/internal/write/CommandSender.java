@@ -9,6 +9,7 @@ import dev.confab.internal.raft.NotTakenException;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
+import dev.confab.internal.text.Log;
 import dev.confab.model.ClosedException;
 import dev.confab.model.LimitExceededException;
 import java.time.Duration;
@@ -21,8 +22,6 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Carries a node's commands to the leader, whoever that is: those that wait while one batch is under way travel together as
@@ -44,7 +43,7 @@ public final class CommandSender implements Steppable {
     /** How long an attempt may take after many that timed out. */
     static final Duration RETRY_MAX = Duration.ofMinutes(1);
 
-    private static final Logger log = LoggerFactory.getLogger(CommandSender.class);
+    private static final Log log = Log.of(CommandSender.class);
     private static final long WARNING_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final Route route;

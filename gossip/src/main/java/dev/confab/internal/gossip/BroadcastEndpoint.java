@@ -14,19 +14,18 @@ import dev.confab.internal.gossip.broadcast.EntryLog;
 import dev.confab.internal.gossip.broadcast.OutgoingBroadcast;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.transport.Hello;
+import dev.confab.internal.text.Log;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The broadcast on the line, among those whom the membership knows. Confined to the node loop. */
 final class BroadcastEndpoint implements BroadcastHost {
 
-    private static final Logger log = LoggerFactory.getLogger(BroadcastEndpoint.class);
+    private static final Log log = Log.of(BroadcastEndpoint.class);
     private static final String MESSAGES = "gossip.broadcast";
 
     /** What is larger is not pushed: peers learn of it by the next probe and pull it, in chunks if need be. */

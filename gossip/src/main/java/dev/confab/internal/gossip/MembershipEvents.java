@@ -7,13 +7,12 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.broadcast.EntryLog;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MembershipHost;
+import dev.confab.internal.text.Log;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What becomes of the membership's news: lines in the log, events, connections that are not needed any more. Confined
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class MembershipEvents implements MembershipHost {
 
-    private static final Logger log = LoggerFactory.getLogger(MembershipEvents.class);
+    private static final Log log = Log.of(MembershipEvents.class);
 
     private final Member self;
     private final EntryLog entries;

@@ -22,6 +22,7 @@ import dev.confab.internal.raft.storage.AcknowledgedPositionStore;
 import dev.confab.internal.raft.storage.DiskGuard;
 import dev.confab.internal.raft.storage.RaftFiles;
 import dev.confab.internal.raft.storage.RaftJournal;
+import dev.confab.internal.text.Log;
 import io.atomix.cluster.MemberId;
 import io.atomix.primitive.impl.DefaultPrimitiveTypeRegistry;
 import io.atomix.protocols.raft.RaftServer;
@@ -37,8 +38,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The engine, on our files, threads and transport, without any JVM flag and behind its guards. What is proposed and who votes is
@@ -46,7 +45,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Engine {
 
-    private static final Logger log = LoggerFactory.getLogger(Engine.class);
+    private static final Log log = Log.of(Engine.class);
 
     private final VoterId self;
     private final Host host;

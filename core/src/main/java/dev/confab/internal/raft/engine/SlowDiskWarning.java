@@ -2,10 +2,9 @@ package dev.confab.internal.raft.engine;
 
 import dev.confab.internal.journal.VoteFile;
 import dev.confab.internal.raft.RateLimitedLog;
+import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns if a force takes longer than the election timeout. A leader sends no heartbeat during a force, so on such a disk it cannot stay
@@ -13,7 +12,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SlowDiskWarning {
 
-    private static final Logger log = LoggerFactory.getLogger(SlowDiskWarning.class);
+    private static final Log log = Log.of(SlowDiskWarning.class);
 
     private final String voter;
     private final LongSupplier nanoTime;

@@ -2,6 +2,7 @@ package dev.confab.internal.raft.guard;
 
 import dev.confab.internal.raft.RateLimitedLog;
 import dev.confab.internal.raft.engine.RaftRequestType;
+import dev.confab.internal.text.Log;
 import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.impl.RaftContext;
 import io.atomix.protocols.raft.protocol.AppendRequest;
@@ -20,8 +21,6 @@ import io.atomix.storage.StorageException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Where requests pass the guards, on the engine's thread: those of other voters on their way in, the engine's own on their way
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class GuardChain {
 
-    private static final Logger log = LoggerFactory.getLogger(GuardChain.class);
+    private static final Log log = Log.of(GuardChain.class);
 
     private final RaftContext context;
     private final List<RaftGuard> raftGuards;

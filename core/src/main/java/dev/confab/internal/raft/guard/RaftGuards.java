@@ -6,12 +6,11 @@ import dev.confab.internal.raft.engine.ContextState;
 import dev.confab.internal.raft.engine.GuardedRaftContext;
 import dev.confab.internal.raft.storage.AcknowledgedPositionStore;
 import dev.confab.internal.raft.storage.RaftJournal;
+import dev.confab.internal.text.Log;
 import io.atomix.cluster.MemberId;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * All guards on messages between voters, in the order in which a request meets them: those that refuse come before those that act on
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftGuards {
 
-    private static final Logger log = LoggerFactory.getLogger(RaftGuards.class);
+    private static final Log log = Log.of(RaftGuards.class);
 
     private final GuardedRaftContext context;
     private final LongSupplier nanoTime;

@@ -1,10 +1,9 @@
 package dev.confab.internal.raft.storage;
 
+import dev.confab.internal.text.Log;
 import io.atomix.storage.StorageException;
 import java.io.IOException;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stands between the engine and its disk. After the first failure nothing of the disk is trusted any more: the voter is told,
@@ -12,7 +11,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiskGuard {
 
-    private static final Logger log = LoggerFactory.getLogger(DiskGuard.class);
+    private static final Log log = Log.of(DiskGuard.class);
 
     private final Consumer<IOException> onFailure;
     private volatile boolean hasFailed;

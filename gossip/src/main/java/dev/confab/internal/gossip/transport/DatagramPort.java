@@ -5,6 +5,7 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.text.Log;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -24,8 +25,6 @@ import java.net.UnknownHostException;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Small one-way messages in sealed datagrams, on the same port number as the connections. What comes is opened, its hello is
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DatagramPort {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DatagramPort.class);
+    private static final Log LOG = Log.of(DatagramPort.class);
 
     private final ConnectionContext connectionContext;
     private final DatagramSeals seals;

@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.transport;
 
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.transport.TransportException.Kind;
+import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +13,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A node in an {@link InMemoryNetwork}, with one thread, {@code confab-<node>-io}. Each message looks for its target anew, so
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class InMemoryTransport implements Transport {
 
-    private static final Logger LOG = LoggerFactory.getLogger(InMemoryTransport.class);
+    private static final Log LOG = Log.of(InMemoryTransport.class);
 
     private record Link(InMemoryTransport target, LocalDelivery delivery) {}
 

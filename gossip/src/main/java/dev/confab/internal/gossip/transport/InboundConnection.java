@@ -3,6 +3,7 @@ package dev.confab.internal.gossip.transport;
 import dev.confab.internal.gossip.transport.HelloCodec.StrangerException;
 import dev.confab.internal.gossip.transport.TransportException.Kind;
 import dev.confab.internal.gossip.wire.MalformedException;
+import dev.confab.internal.text.Log;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -11,8 +12,6 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import java.io.IOException;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves a node that dialled this one: hands its messages and requests to the handlers and writes the replies. While the
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class InboundConnection extends SimpleChannelInboundHandler<Frame> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(InboundConnection.class);
+    private static final Log LOG = Log.of(InboundConnection.class);
 
     private final ConnectionContext connectionContext;
     private Hello from;

@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.transport;
 
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.transport.TransportException.Kind;
+import dev.confab.internal.text.Log;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
@@ -22,8 +23,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The {@link Transport} over TCP. One thread, {@code confab-<node>-io}, serves all connections of the node; a second one,
@@ -35,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NettyTransport implements Transport {
 
-    private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
+    private static final Log LOG = Log.of(NettyTransport.class);
     private static final long CLOSE_MILLIS_MAX = 1_500;
 
     private final EventLoopGroup group;

@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.transport;
 
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.transport.TransportException.Kind;
+import dev.confab.internal.text.Log;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
@@ -9,8 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The connection to one address through its whole life: dialled on first use, dialled again when lost, given up when refused
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ReconnectingConnection {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReconnectingConnection.class);
+    private static final Log LOG = Log.of(ReconnectingConnection.class);
 
     private final Address to;
     private final ConnectionContext connectionContext;

@@ -1,14 +1,13 @@
 package dev.confab.internal.gossip.transport;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Counts the datagrams and connections that were rejected and says so in the log, once per minute and reason at most: who
@@ -19,7 +18,7 @@ public final class Rejections {
     /** The pause between two lines of one reason. */
     static final Duration LOG_PAUSE = Duration.ofMinutes(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(Rejections.class);
+    private static final Log LOG = Log.of(Rejections.class);
 
     private final PeerId node;
     private final LongSupplier nanoTime;

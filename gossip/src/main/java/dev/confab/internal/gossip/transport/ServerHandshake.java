@@ -1,6 +1,7 @@
 package dev.confab.internal.gossip.transport;
 
 import dev.confab.internal.gossip.transport.HelloCodec.StrangerException;
+import dev.confab.internal.text.Log;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
@@ -14,8 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Hears the hello of whoever dialled and lets him in or not. A stranger costs his own connection and at most one line in the log.
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ServerHandshake extends SimpleChannelInboundHandler<Frame> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ServerHandshake.class);
+    private static final Log LOG = Log.of(ServerHandshake.class);
 
     private final ConnectionContext connectionContext;
     private final Consumer<Hello> onHello;

@@ -3,18 +3,17 @@ package dev.confab.internal.gossip.transport;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.transport.TransportException.Kind;
 import dev.confab.internal.gossip.wire.UnknownMessageException;
+import dev.confab.internal.text.Log;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The handlers of a node, by subject. What a handler throws stays here. Thread-safe. */
 final class SubjectHandlers {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SubjectHandlers.class);
+    private static final Log LOG = Log.of(SubjectHandlers.class);
 
     private final PeerId node;
     private final Map<String, MessageHandler> messageHandlers = new ConcurrentHashMap<>();
