@@ -39,7 +39,7 @@ public record HistoryOptions(boolean isOn, int commitsMax, Duration ageMax, long
         }
     }
 
-    /** No history: nothing is kept, and reads of it are refused. */
+    /** No history: reads of it are refused. The disk keeps only the commits since the last whole copy of the configuration. */
     public HistoryOptions off() {
         return new HistoryOptions(false, commitsMax, ageMax, bytesMax);
     }

@@ -66,6 +66,7 @@ public final class History implements ReplicaObserver, AutoCloseable {
     private final RejectedRequests rejectedRequests = new RejectedRequests();
     private final LockedHistoryState lockedHistoryState;
     private final HistoryStore historyStore;
+    private final @Nullable CommitTail tail;
     private final HistoryReads reads;
     private final PeerReads peerReads;
     private final PeerRequestHandler answers;
@@ -85,6 +86,7 @@ public final class History implements ReplicaObserver, AutoCloseable {
         this.disk = disk;
         this.lockedHistoryState = new LockedHistoryState(new HistoryState(node, options, initial, segments != null));
         this.historyStore = new HistoryStore(node, options, lockedHistoryState, segments);
+        this.tail = options.isOn() || segments == null ? null : new CommitTail(node, segments);
         this.reads = new HistoryReads(historyStore, rejectedRequests);
         this.compactionPolicy = new CompactionPolicy(options);
         this.peerReads = new PeerReads(historyStore);
@@ -125,6 +127,9 @@ public final class History implements ReplicaObserver, AutoCloseable {
 
     /** The files of this history as what follows that copy on disk, which led to where this history began. */
     public CommitLog following(State copy) {
+        if (tail != null) {
+            return tail;
+        }
         historyStore.follow(
                 copy.revision(),
                 lockedHistoryState.lookBack(HistoryState::latest).revision());
@@ -189,6 +194,9 @@ public final class History implements ReplicaObserver, AutoCloseable {
     }
 
     private void queue(ReplicaStep step) {
+        if (tail != null) {
+            tail.add(step);
+        }
         if (!options.isOn()) {
             return;
         }

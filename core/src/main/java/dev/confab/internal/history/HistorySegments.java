@@ -239,6 +239,12 @@ final class HistorySegments {
         files.clear();
     }
 
+    /** Deletes all commits. */
+    void clear() throws IOException {
+        forget();
+        deleteOthers();
+    }
+
     /** Deletes the files of which all records are up to that revision, but for the last one. */
     void dropThrough(long revision) throws IOException {
         while (files.size() > 1 && files.get(0).last() <= revision) {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node's copy on disk together with the commits behind it, across restarts, also by a release that knows the copy only. */
@@ -46,12 +48,39 @@ class CommitReplayTest {
         home = Files.createDirectory(temporary.resolve("node"));
     }
 
-    /** Also where the history itself needs no more than the last commits. */
+    static List<HistoryOptions> histories() {
+        return List.of(HistoryOptions.DEFAULT, FEW, HistoryOptions.DEFAULT.off());
+    }
+
+    @Test
+    void shouldRestartAtTheLastWriteWithoutAHistoryAndKeepFewCommits() throws IOException {
+        HistoryOptions off = HistoryOptions.DEFAULT.off();
+        Random random = new Random(86);
+        start(off);
+        for (int step = 0; step < 300; step++) {
+            for (int i = random.nextInt(3); i >= 0; i--) {
+                put("key-" + random.nextInt(5), step + "x".repeat(random.nextInt(5_000)));
+            }
+            if (random.nextInt(20) == 0) {
+                jump();
+            }
+            runDisk();
+            if (random.nextInt(10) == 0) {
+                start(off);
+                assertThat(own.head())
+                        .as("step %d", step)
+                        .isEqualTo(cluster.state().head());
+            }
+            assertThat(bytesOnDisk()).isLessThan(200_000);
+        }
+    }
+
+    /** Also where the history itself needs no more than the last commits, or is off. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldWriteTheSizeOfASmallPutAndServeItAfterAKill(boolean isFew) throws IOException {
+    @MethodSource("histories")
+    void shouldWriteTheSizeOfASmallPutAndServeItAfterAKill(HistoryOptions options) throws IOException {
         // given a store of a megabyte
-        start(isFew ? FEW : HistoryOptions.DEFAULT);
+        start(options);
         for (int i = 0; i < 20; i++) {
             put("large-" + i, "x".repeat(50_000));
         }
@@ -70,7 +99,7 @@ class CommitReplayTest {
         // then
         assertThat(keyOfCopy()).isEqualTo(file);
         assertThat(bytesOnDisk() - before).isLessThan(100 * 1_000);
-        start(isFew ? FEW : HistoryOptions.DEFAULT);
+        start(options);
         assertThat(own.namespace(ORDERS).get("key"))
                 .hasValueSatisfying(value -> assertThat(value.value()).isEqualTo("value-99"));
         assertThat(own.head()).isEqualTo(cluster.state().head());
