@@ -112,7 +112,7 @@ final class StartFailure {
                         + held.commit()
                                 .map(Written::author)
                                 .or(() -> author(held.revision()))
-                                .orElse("somebody not remembered"))
+                                .orElse("an unknown author"))
                 .orElse(key + ", which a rollout removes");
     }
 

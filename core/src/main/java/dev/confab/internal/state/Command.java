@@ -20,6 +20,11 @@ import java.util.UUID;
 /** What a node asks the cluster to do. */
 public sealed interface Command {
 
+    /** For switch expressions, which the compiler checks for a forgotten command. */
+    default CommandKind kind() {
+        return CommandKind.of(getClass());
+    }
+
     /**
      * The first version of the {@link Rules} whose voters can read this command. Older ones refuse it, or stop if it is in their log:
      * they never take it for something else.

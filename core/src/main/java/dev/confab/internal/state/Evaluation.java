@@ -71,31 +71,24 @@ final class Evaluation {
     }
 
     private Applied decided(Command command) {
-        if (command instanceof Command.Found found) {
-            return found(found);
-        } else if (command instanceof Command.Update update) {
-            return update(update);
-        } else if (command instanceof Command.Assign assign) {
-            return assign(assign);
-        } else if (command instanceof Command.Schedule schedule) {
-            return schedule(schedule);
-        } else if (command instanceof Command.Tick) {
-            return tick();
-        } else if (command instanceof Command.Compact compact) {
-            return compact(compact);
-        } else if (command instanceof Command.UpgradeRules upgrade) {
-            ClusterSettings settings = before.settings();
-            return changed(settings.withVersion(Math.max(settings.version(), upgrade.version())));
-        } else if (command instanceof Command.ChangeLimits change) {
-            return changed(before.settings().with(before.settings().limits().with(change.changed())));
-        } else if (command instanceof Command.StartRollout start) {
-            return startRollout(start);
-        } else if (command instanceof Command.ControlRollout control) {
-            return applyToRollout(new RolloutCommands(before, cause).control(control));
-        } else if (command instanceof Command.AdmitNodes admit) {
-            return applyToRollout(new RolloutCommands(before, cause).admit(admit));
-        }
-        throw new IllegalStateException("no rule for " + command);
+        ClusterSettings settings = before.settings();
+        return switch (command.kind()) {
+            case FOUND -> found((Command.Found) command);
+            case UPDATE -> update((Command.Update) command);
+            case ASSIGN -> assign((Command.Assign) command);
+            case SCHEDULE -> schedule((Command.Schedule) command);
+            case TICK -> tick();
+            case COMPACT -> compact((Command.Compact) command);
+            case UPGRADE_RULES ->
+                changed(settings.withVersion(Math.max(settings.version(), ((Command.UpgradeRules) command).version())));
+            case CHANGE_LIMITS ->
+                changed(settings.with(settings.limits().with(((Command.ChangeLimits) command).changed())));
+            case START_ROLLOUT -> startRollout((Command.StartRollout) command);
+            case CONTROL_ROLLOUT ->
+                applyToRollout(new RolloutCommands(before, cause).control((Command.ControlRollout) command));
+            case ADMIT_NODES -> applyToRollout(new RolloutCommands(before, cause).admit((Command.AdmitNodes) command));
+            case RECOVER, SYNC, CHECKED -> throw new IllegalStateException("no rule for " + command);
+        };
     }
 
     /** The candidates must pass all that a write of them would have to pass now. */

@@ -53,18 +53,13 @@ public final class CheckedWrites {
 
     /** As {@link Writer#write}; it fails with an {@link InvalidValueException} where values break rules. */
     public CompletableFuture<Outcome> write(String author, String reason, Command command, Duration deadline) {
-        Command asked = Command.Checked.unwrapped(command);
-        if (asked instanceof Command.Sync) {
-            return writer.write(author, reason, command, deadline);
-        }
-        boolean hasValues = asked instanceof Command.Update
-                || asked instanceof Command.Assign
-                || asked instanceof Command.Schedule
-                || asked instanceof Command.StartRollout
-                || asked instanceof Command.ControlRollout;
-        CompletableFuture<Outcome> written =
-                hasValues ? check(author, reason, command, deadline) : writer.write(author, reason, command, deadline);
-        return totals.counted(written, nanoTime);
+        return switch (command.kind()) {
+            case UPDATE, ASSIGN, SCHEDULE, CHECKED, START_ROLLOUT, CONTROL_ROLLOUT ->
+                totals.counted(check(author, reason, command, deadline), nanoTime);
+            case FOUND, RECOVER, UPGRADE_RULES, CHANGE_LIMITS, TICK, COMPACT, ADMIT_NODES ->
+                totals.counted(writer.write(author, reason, command, deadline), nanoTime);
+            case SYNC -> writer.write(author, reason, command, deadline);
+        };
     }
 
     private CompletableFuture<Outcome> check(String author, String reason, Command command, Duration deadline) {

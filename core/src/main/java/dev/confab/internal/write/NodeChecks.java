@@ -28,6 +28,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * What voters leave to the node that writes: regular expressions, JSON Schema, and before {@link Rules#SPELLINGS} all rules for other
@@ -118,24 +119,24 @@ public final class NodeChecks {
 
     private static boolean isConcerned(State state, Command command) {
         boolean checksSpellings = Rules.checkedSpellings(state) == Spellings.EXACT;
-        return namespaces(Command.Checked.unwrapped(command)).stream()
+        return namespaces(command)
+                .distinct()
                 .anyMatch(namespace -> SystemNamespaces.ruledBy(namespace) != null
                         || state.schemaOf(namespace).isLeftToNode()
                         || (checksSpellings && !state.schemaOf(namespace).isEmpty()));
     }
 
-    private static Set<String> namespaces(Command command) {
-        Set<String> touched = new LinkedHashSet<>();
-        if (command instanceof Command.Update update) {
-            update.operations().forEach(operation -> touched.add(operation.namespace()));
-        } else if (command instanceof Command.Schedule schedule) {
-            schedule.operations().forEach(operation -> touched.add(operation.namespace()));
-        } else if (command instanceof Command.StartRollout start) {
-            start.operations().forEach(operation -> touched.add(operation.namespace()));
-        } else if (command instanceof Command.Assign assign) {
-            assign.assignments().forEach(assignment -> touched.add(assignment.namespace()));
-        }
-        return touched;
+    private static Stream<String> namespaces(Command command) {
+        return switch (command.kind()) {
+            case UPDATE -> ((Command.Update) command).operations().stream().map(Operation::namespace);
+            case SCHEDULE -> ((Command.Schedule) command).operations().stream().map(Operation::namespace);
+            case START_ROLLOUT ->
+                ((Command.StartRollout) command).operations().stream().map(Operation::namespace);
+            case ASSIGN -> ((Command.Assign) command).assignments().stream().map(Assignment::namespace);
+            case CHECKED -> namespaces(((Command.Checked) command).command());
+            case FOUND, RECOVER, UPGRADE_RULES, CHANGE_LIMITS, TICK, COMPACT, CONTROL_ROLLOUT, ADMIT_NODES, SYNC ->
+                Stream.empty();
+        };
     }
 
     /** One look at one command. Confined to its thread. */

@@ -54,62 +54,94 @@ final class CommandCodec {
 
     private CommandCodec() {}
 
-    static void write(WireWriter writer, Command command) {
-        if (command instanceof Command.Found found) {
-            writeFound(writer, found);
-        } else if (command instanceof Command.Update update) {
-            writer.writeByte(UPDATE).writeBoolean(update.onlyIfChanged());
-            writeConditions(writer, update.conditions());
-            writeOperations(writer, update.operations());
-        } else if (command instanceof Command.Schedule schedule) {
-            writer.writeByte(SCHEDULE).writeVarLong(schedule.due().toEpochMilli());
-            writeConditions(writer, schedule.conditions());
-            writeOperations(writer, schedule.operations());
-        } else if (command instanceof Command.Tick) {
-            writer.writeByte(TICK);
-        } else if (command instanceof Command.Compact compact) {
-            writer.writeByte(COMPACT).writeVarLong(compact.store());
-            writer.writeCount(compact.namespaces().size());
-            compact.namespaces()
-                    .forEach((name, oldest) -> writer.writeString(name).writeVarLong(oldest));
-        } else if (command instanceof Command.Assign assign) {
-            writer.writeByte(ASSIGN);
-            writeConditions(writer, assign.conditions());
-            writer.writeCount(assign.assignments().size());
-            assign.assignments().forEach(assignment -> writeAssignment(writer, assignment));
-        } else if (command instanceof Command.Checked checked) {
-            writer.writeByte(CHECKED).writeBoolean(checked.isForced());
-            writeConditions(writer, checked.looks());
-            write(writer, checked.command());
-        } else if (command instanceof Command.Recover recover) {
-            writer.writeByte(RECOVER);
-            writer.writeVarLong(recover.epoch().counter())
-                    .writeLong(recover.epoch().id());
-            writer.writeBytes(StateCodec.encode(recover.history()));
-        } else if (command instanceof Command.UpgradeRules upgrade) {
-            writer.writeByte(UPGRADE_RULES).writeCount(upgrade.version());
-        } else if (command instanceof Command.ChangeLimits change) {
-            writer.writeByte(CHANGE_LIMITS).writeCount(change.changed().size());
-            change.changed()
-                    .forEach((limit, max) -> LimitCodec.write(writer, limit).writeLong(max));
-        } else if (command instanceof Command.StartRollout start) {
-            writer.writeByte(START_ROLLOUT).writeString(RolloutText.of(start.plan()));
-            writeOperations(writer, start.operations());
-            writer.writeBoolean(start.isPaused());
-        } else if (command instanceof Command.ControlRollout control) {
-            writer.writeByte(CONTROL_ROLLOUT)
-                    .writeString(control.id())
-                    .writeString(control.action().name());
-            writer.writeVarLong(control.seenRevision()).writeString(control.note());
-        } else if (command instanceof Command.AdmitNodes admit) {
-            writer.writeByte(ADMIT_NODES).writeString(admit.id()).writeVarLong(admit.seenRevision());
-            writer.writeString(RolloutText.of(admit.admission()));
-        } else {
-            writer.writeByte(SYNC);
-        }
+    /** Returns the writer. */
+    static WireWriter write(WireWriter writer, Command command) {
+        return switch (command.kind()) {
+            case FOUND -> writeFound(writer, (Command.Found) command);
+            case UPDATE -> writeUpdate(writer, (Command.Update) command);
+            case ASSIGN -> writeAssign(writer, (Command.Assign) command);
+            case SYNC -> writer.writeByte(SYNC);
+            case RECOVER -> writeRecover(writer, (Command.Recover) command);
+            case SCHEDULE -> writeSchedule(writer, (Command.Schedule) command);
+            case TICK -> writer.writeByte(TICK);
+            case CHECKED -> writeChecked(writer, (Command.Checked) command);
+            case COMPACT -> writeCompact(writer, (Command.Compact) command);
+            case UPGRADE_RULES ->
+                writer.writeByte(UPGRADE_RULES).writeCount(((Command.UpgradeRules) command).version());
+            case CHANGE_LIMITS -> writeChangeLimits(writer, (Command.ChangeLimits) command);
+            case START_ROLLOUT -> writeStartRollout(writer, (Command.StartRollout) command);
+            case CONTROL_ROLLOUT -> writeControlRollout(writer, (Command.ControlRollout) command);
+            case ADMIT_NODES -> writeAdmitNodes(writer, (Command.AdmitNodes) command);
+        };
     }
 
-    private static void writeFound(WireWriter writer, Command.Found found) {
+    private static WireWriter writeUpdate(WireWriter writer, Command.Update update) {
+        writer.writeByte(UPDATE).writeBoolean(update.onlyIfChanged());
+        writeConditions(writer, update.conditions());
+        writeOperations(writer, update.operations());
+        return writer;
+    }
+
+    private static WireWriter writeAssign(WireWriter writer, Command.Assign assign) {
+        writeConditions(writer.writeByte(ASSIGN), assign.conditions());
+        writer.writeCount(assign.assignments().size());
+        assign.assignments().forEach(assignment -> writeAssignment(writer, assignment));
+        return writer;
+    }
+
+    private static WireWriter writeRecover(WireWriter writer, Command.Recover recover) {
+        return writer.writeByte(RECOVER)
+                .writeVarLong(recover.epoch().counter())
+                .writeLong(recover.epoch().id())
+                .writeBytes(StateCodec.encode(recover.history()));
+    }
+
+    private static WireWriter writeSchedule(WireWriter writer, Command.Schedule schedule) {
+        writer.writeByte(SCHEDULE).writeVarLong(schedule.due().toEpochMilli());
+        writeConditions(writer, schedule.conditions());
+        writeOperations(writer, schedule.operations());
+        return writer;
+    }
+
+    private static WireWriter writeChecked(WireWriter writer, Command.Checked checked) {
+        writer.writeByte(CHECKED).writeBoolean(checked.isForced());
+        writeConditions(writer, checked.looks());
+        return write(writer, checked.command());
+    }
+
+    private static WireWriter writeCompact(WireWriter writer, Command.Compact compact) {
+        writer.writeByte(COMPACT)
+                .writeVarLong(compact.store())
+                .writeCount(compact.namespaces().size());
+        compact.namespaces().forEach((name, oldest) -> writer.writeString(name).writeVarLong(oldest));
+        return writer;
+    }
+
+    private static WireWriter writeChangeLimits(WireWriter writer, Command.ChangeLimits change) {
+        writer.writeByte(CHANGE_LIMITS).writeCount(change.changed().size());
+        change.changed().forEach((limit, max) -> LimitCodec.write(writer, limit).writeLong(max));
+        return writer;
+    }
+
+    private static WireWriter writeStartRollout(WireWriter writer, Command.StartRollout start) {
+        writer.writeByte(START_ROLLOUT).writeString(RolloutText.of(start.plan()));
+        writeOperations(writer, start.operations());
+        return writer.writeBoolean(start.isPaused());
+    }
+
+    private static WireWriter writeControlRollout(WireWriter writer, Command.ControlRollout control) {
+        writer.writeByte(CONTROL_ROLLOUT)
+                .writeString(control.id())
+                .writeString(control.action().name());
+        return writer.writeVarLong(control.seenRevision()).writeString(control.note());
+    }
+
+    private static WireWriter writeAdmitNodes(WireWriter writer, Command.AdmitNodes admit) {
+        writer.writeByte(ADMIT_NODES).writeString(admit.id()).writeVarLong(admit.seenRevision());
+        return writer.writeString(RolloutText.of(admit.admission()));
+    }
+
+    private static WireWriter writeFound(WireWriter writer, Command.Found found) {
         if (found.rules() == Rules.FIRST) {
             writer.writeByte(FOUND);
         } else {
@@ -118,6 +150,7 @@ final class CommandCodec {
         CommitCodec.writeUuid(writer, found.clusterId());
         writer.writeVarLong(found.epoch().counter()).writeLong(found.epoch().id());
         CommitCodec.writeLimits(writer, found.limits());
+        return writer;
     }
 
     /** Throws {@link UnknownMessageException} for a command of a later release. */
