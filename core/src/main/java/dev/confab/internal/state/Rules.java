@@ -25,7 +25,7 @@ public final class Rules {
     /** The first that have rollouts. */
     static final int ROLLOUTS = 3;
 
-    /** The first whose voters check other spellings of a key by its rules. */
+    /** The first whose voters check other spellings of a key by its rules, and refuse typed values that nobody can read. */
     public static final int SPELLINGS = 4;
 
     /** The first by which the leader replaces the holders of a rollout within a step. */
