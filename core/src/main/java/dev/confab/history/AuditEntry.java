@@ -2,7 +2,7 @@ package dev.confab.history;
 
 import dev.confab.internal.history.ComparisonText;
 import dev.confab.internal.history.JsonStrings;
-import dev.confab.internal.schema.SecretNames;
+import dev.confab.internal.text.SecretNames;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,7 @@ public record AuditEntry(
     /**
      * One JSON object on one line: {@code outcome}, {@code revision}, {@code time}, {@code author}, {@code node}, {@code reason},
      * {@code refusal} where there is one, and {@code changes}, each with {@code what}, {@code namespace}, {@code key}, {@code before}
-     * and {@code after} where there are such. Secrets are hidden as in {@link Comparison#toText()}.
+     * and {@code after} where there are such. Secrets are hidden as in {@link Comparison#toJsonLines()}.
      */
     public String toJson() {
         return toJson(SecretNames::isSecret);

@@ -1,6 +1,6 @@
 package dev.confab.history;
 
-import dev.confab.internal.schema.SecretNames;
+import dev.confab.internal.text.SecretNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

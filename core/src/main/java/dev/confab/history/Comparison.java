@@ -1,7 +1,7 @@
 package dev.confab.history;
 
 import dev.confab.internal.history.ComparisonText;
-import dev.confab.internal.schema.SecretNames;
+import dev.confab.internal.text.SecretNames;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
@@ -61,7 +61,7 @@ public record Comparison(
      * key.equals("license"))}.
      */
     public static boolean isSecret(String key) {
-        return SecretNames.isSecret(key);
+        return SecretNames.isHiddenInText(key);
     }
 
     /** Whether nothing differs. */
@@ -78,22 +78,27 @@ public record Comparison(
     }
 
     /**
-     * In the style of a unified diff, a line for each value, with what looks like a secret hidden: keys whose last segment has
-     * {@code password}, {@code secret}, {@code token}, {@code credential}, {@code private-key} or the like in it. A guess, and
-     * other secrets are shown: name your own with {@link #toText(Predicate)}. Empty where nothing differs.
+     * In the style of a unified diff, a line for each value, with what looks like a secret hidden: the values of keys such as
+     * {@code db.password}, {@code db.pwd} or {@code credentials.github}, and passwords inside URLs and connection strings. This is a
+     * guess, and other secrets are shown: name your own with {@link #toText(Predicate)}. Empty if nothing differs.
      */
     public String toText() {
-        return toText(SecretNames::isSecret);
+        return toText(Comparison::isSecret);
     }
 
-    /** As {@link #toText()}, with the values of those keys hidden. */
+    /**
+     * As {@link #toText()}, with the values of those keys hidden. Passwords inside other values are masked if the predicate accepts the
+     * key {@code password}, so {@code key -> false} shows everything.
+     */
     public String toText(Predicate<String> isSecret) {
         return new ComparisonText(this, isSecret).text();
     }
 
     /**
      * A JSON object for each key that differs, one on each line: {@code change}, {@code key}, {@code from} and {@code to}, and {@code
-     * before} and {@code after} where there is such a value. Secrets are hidden as in {@link #toText()}.
+     * before} and {@code after} where there is such a value. Programs read this, so less is hidden than in {@link #toText()}:
+     * only the values of keys whose last segment contains {@code password}, {@code passwd}, {@code passphrase}, {@code secret}, {@code
+     * token}, {@code credential}, {@code private-key} or {@code api-key}.
      */
     public String toJsonLines() {
         return toJsonLines(SecretNames::isSecret);

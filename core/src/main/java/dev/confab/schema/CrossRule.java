@@ -1,7 +1,7 @@
 package dev.confab.schema;
 
 import dev.confab.internal.schema.RuleReader;
-import dev.confab.internal.schema.SecretNames;
+import dev.confab.internal.text.SecretNames;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.confab.schema;
 
-import dev.confab.internal.schema.SecretNames;
+import dev.confab.internal.text.SecretNames;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -61,6 +61,16 @@ class ComparisonTest {
     }
 
     @Test
+    void shouldMaskPasswordsInTextAndKeepThemInJson() {
+        Comparison added = Comparison.of("a", Map.of(), "b", Map.of("db.pwd", "one", "url", "mongodb://app:two@db"));
+
+        assertThat(added.toText()).contains("+db.pwd=<hidden>", "+url=mongodb://app:<hidden>@db");
+        assertThat(added.toText(key -> Comparison.isSecret(key))).isEqualTo(added.toText());
+        assertThat(added.toText(key -> false)).contains("one", "two");
+        assertThat(added.toJsonLines()).contains("one", "two");
+    }
+
+    @Test
     void shouldTakeForSecretsWhatIsCalledSo() {
         for (String key :
                 new String[] {"db.password", "clientSecret", "a.api-token", "x/credentials", "tls.PRIVATE_KEY"}) {

@@ -2,6 +2,7 @@ package dev.confab.cli;
 
 import dev.confab.history.Comparison;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.SecretNames;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ final class Differences {
 
     /** The value, unless its key is called like a secret. */
     static String shown(String key, String value) {
-        return Comparison.isSecret(key) ? HIDDEN : value;
+        return SecretNames.isSecret(key) ? HIDDEN : value;
     }
 
     /** What became of a key, as one object. */

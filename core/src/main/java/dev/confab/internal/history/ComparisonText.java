@@ -2,13 +2,14 @@ package dev.confab.internal.history;
 
 import dev.confab.history.Comparison;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.Passwords;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A comparison as text. Immutable. */
 public record ComparisonText(Comparison comparison, Predicate<String> isSecret) {
 
-    public static final String HIDDEN = "<hidden>";
+    public static final String HIDDEN = Passwords.HIDDEN;
 
     public String text() {
         if (comparison.isEmpty()) {
@@ -19,21 +20,17 @@ public record ComparisonText(Comparison comparison, Predicate<String> isSecret) 
             String before = before(key);
             String after = after(key);
             if (before != null) {
-                text.append('-')
-                        .append(key)
-                        .append('=')
-                        .append(Escapes.cell(before))
-                        .append('\n');
+                text.append('-').append(key).append('=').append(cell(before)).append('\n');
             }
             if (after != null) {
-                text.append('+')
-                        .append(key)
-                        .append('=')
-                        .append(Escapes.cell(after))
-                        .append('\n');
+                text.append('+').append(key).append('=').append(cell(after)).append('\n');
             }
         }
         return text.toString();
+    }
+
+    private String cell(String value) {
+        return Escapes.cell(isSecret.test("password") ? Passwords.masked(value) : value);
     }
 
     public String jsonLines() {

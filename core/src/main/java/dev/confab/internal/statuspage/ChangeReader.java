@@ -2,10 +2,9 @@ package dev.confab.internal.statuspage;
 
 import dev.confab.history.AuditChange;
 import dev.confab.history.AuditEntry;
-import dev.confab.internal.history.ComparisonText;
-import dev.confab.internal.schema.SecretNames;
 import dev.confab.internal.statuspage.StatusReport.Change;
 import dev.confab.internal.statuspage.StatusReport.KeyChange;
+import dev.confab.internal.text.Passwords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +73,7 @@ final class ChangeReader {
         if (!change.what().equals(VALUE) || value.isEmpty()) {
             return null;
         }
-        return SecretNames.isSecret(change.key()) ? ComparisonText.HIDDEN : Excerpt.of(value.get(), VALUE_CHARS_MAX);
+        return Excerpt.of(Passwords.shown(change.key(), value.get()), VALUE_CHARS_MAX);
     }
 
     /** One command for each namespace. */

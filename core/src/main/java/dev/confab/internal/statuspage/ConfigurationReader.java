@@ -1,13 +1,12 @@
 package dev.confab.internal.statuspage;
 
-import dev.confab.internal.history.ComparisonText;
-import dev.confab.internal.schema.SecretNames;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.statuspage.StatusReport.Configuration;
 import dev.confab.internal.statuspage.StatusReport.KeyValue;
 import dev.confab.internal.statuspage.StatusReport.NamespaceKeys;
+import dev.confab.internal.text.Passwords;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -67,10 +66,6 @@ final class ConfigurationReader {
 
     private @Nullable String value(Namespace namespace, String key) {
         String value = hasValues ? namespace.value(key) : null;
-        return value == null || !SecretNames.isSecret(key) ? excerpt(value) : ComparisonText.HIDDEN;
-    }
-
-    private static @Nullable String excerpt(@Nullable String value) {
-        return value == null ? null : Excerpt.of(value);
+        return value == null ? null : Excerpt.of(Passwords.shown(key, value));
     }
 }

@@ -1,6 +1,6 @@
 package dev.confab.internal.validation;
 
-import dev.confab.internal.schema.SecretNames;
+import dev.confab.internal.text.SecretNames;
 
 /**
  * What a JSON value is not, and where. Immutable.

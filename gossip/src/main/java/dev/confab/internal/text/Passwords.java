@@ -1,0 +1,119 @@
+package dev.confab.internal.text;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Masks passwords in values that people read. It guesses, and hides too much if in doubt. Takes linear time. Mask a value before cutting
+ * it: a URL without its {@code @} is not recognized.
+ */
+public final class Passwords {
+
+    /** What stands in place of a secret. */
+    public static final String HIDDEN = "<hidden>";
+
+    /** All that precedes the password in {@code scheme://user:password@host} and {@code jdbc:oracle:thin:user/password@host}. */
+    private static final Pattern USER = Pattern.compile(
+            "://[^\\s:/?#;\\[\"]*+:(?!\\d{1,5}(?:[/?#;,]|$))" + "|(?i:jdbc:oracle:\\w{3,4}:)[^\\s:/@]++/");
+
+    /** A name and its separator: {@code name=}, {@code "name":} or {@code name: }. */
+    private static final Pattern NAME =
+            Pattern.compile("(?<![\\w.-])([\\w.-]++)(?:[ \\t]*+=|[\"'][ \\t]*+:|:(?=[ \\t]))[ \\t]*+");
+
+    private Passwords() {}
+
+    /** Returns the value as people may see it: hidden if its key is named like a secret, and otherwise {@link #masked}. */
+    public static String shown(String key, String value) {
+        return SecretNames.isHiddenInText(key) ? HIDDEN : masked(value);
+    }
+
+    /** Returns the text without the passwords of URLs, and without the values of parameters that are named like secrets. */
+    public static String masked(String text) {
+        return maskParameters(maskUserInfo(text));
+    }
+
+    private static String maskUserInfo(String text) {
+        StringBuilder masked = new StringBuilder();
+        int copied = 0;
+        Matcher user = USER.matcher(text);
+        while (user.find()) {
+            int end = userInfoEnd(text, user.end());
+            if (end > user.end() && user.end() >= copied) {
+                masked.append(text, copied, user.end()).append(HIDDEN);
+                copied = end;
+            }
+        }
+        return copied == 0 ? text : masked.append(text, copied, text.length()).toString();
+    }
+
+    /** Returns the index of the {@code @} before the host, or -1. People leave {@code @} and {@code /} in passwords unescaped. */
+    private static int userInfoEnd(String text, int from) {
+        int end = -1;
+        boolean isQuoted = text.startsWith("\"", from);
+        for (int i = from; i < text.length() && !startsUrl(text, i); i++) {
+            char c = text.charAt(i);
+            if (Character.isWhitespace(c) || (c == '"' && !isQuoted) || (end >= 0 && (c == '/' || c == '?'))) {
+                break;
+            }
+            end = c == '@' ? i : end;
+        }
+        return end;
+    }
+
+    private static boolean startsUrl(String text, int at) {
+        return text.startsWith("://", at) || text.regionMatches(true, at, "jdbc:", 0, "jdbc:".length());
+    }
+
+    private static String maskParameters(String text) {
+        StringBuilder masked = new StringBuilder();
+        int copied = 0;
+        Matcher name = NAME.matcher(text);
+        for (int from = 0; name.find(from); from = Math.max(copied, name.end())) {
+            int start = name.end();
+            int end = SecretNames.isHiddenInText(name.group(1)) ? valueEnd(text, name.start(), start) : start;
+            if (end > start) {
+                masked.append(text, copied, start).append(HIDDEN);
+                copied = end;
+            }
+        }
+        return copied == 0 ? text : masked.append(text, copied, text.length()).toString();
+    }
+
+    private static int valueEnd(String text, int nameStart, int from) {
+        int quote = from < text.length() ? "\"'{[".indexOf(text.charAt(from)) : -1;
+        int end = quote < 0 ? from : quotedEnd(text, from + 1, "\"'}]".charAt(quote));
+        String separators = quote < 0 ? separators(text, nameStart) : " \t\r\n,;&)}]";
+        while (end < text.length() && separators.indexOf(text.charAt(end)) < 0) {
+            end++;
+        }
+        return end;
+    }
+
+    /** The character before a parameter tells the syntax: a password may contain the separators of all other syntaxes. */
+    private static String separators(String text, int nameStart) {
+        int before = nameStart - 1;
+        while (before >= 0 && text.charAt(before) == ' ') {
+            before--;
+        }
+        return switch (before < 0 ? '\n' : text.charAt(before)) {
+            case '?', '&' -> "&\r\n";
+            case ';' -> ";\r\n";
+            case ',', '(', '"' -> ",\r\n";
+            default -> "\r\n";
+        };
+    }
+
+    /** Returns the index after the closing character, which a backslash or doubling escapes. */
+    private static int quotedEnd(String text, int from, char closing) {
+        int at = from;
+        while (at < text.length()) {
+            char c = text.charAt(at);
+            boolean isDoubled = c == closing && at + 1 < text.length() && text.charAt(at + 1) == closing;
+            if (c == closing && !isDoubled) {
+                return at + 1;
+            }
+            at += c == '\\' || isDoubled ? 2 : 1;
+        }
+        return text.length();
+    }
+}

@@ -1,0 +1,90 @@
+package dev.confab.internal.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+class PasswordsTest {
+
+    /** Each has {@code %s} in place of its password. */
+    private static final List<String> FORMS = List.of(
+            "mongodb://app:%s@db1:27017,db2:27017/shop?replicaSet=rs0&appName=a@b",
+            "mongodb+srv://app:%s@cluster.example.com",
+            "redis://:%s@cache:6379/0",
+            "postgres://app@server:%s@db/shop",
+            "http://a:80,http://app:%s@b:80",
+            "jdbc:postgresql://db:5432/shop?user=app&password=%s&ssl=true",
+            "jdbc:mysql://db/shop?trustCertificateKeyStorePassword=%s",
+            "jdbc:sqlserver://db:1433;user=app@corp;PWD=%s;encrypt=true",
+            "jdbc:oracle:thin:scott/%s@//db:1521/shop",
+            "Server=db; Password = %s; Database=shop",
+            "cache:6379,password=%s,ssl=true",
+            "host=db password=%s",
+            "user: app\npassword: %s\nport: 1");
+
+    @Test
+    void shouldMaskThePasswordAndNothingElse() {
+        long seed = new Random().nextLong();
+        Random random = new Random(seed);
+        String alphabet = "abcXYZ019@:!$%*+-_.=~'#";
+        for (int i = 0; i < 2000; i++) {
+            StringBuilder password = new StringBuilder("p");
+            random.ints(random.nextInt(20), 0, alphabet.length()).forEach(at -> password.append(alphabet.charAt(at)));
+            String form = FORMS.get(i % FORMS.size());
+
+            assertThat(Passwords.masked(form.replace("%s", password)))
+                    .as("seed %d, password %s", seed, password)
+                    .isEqualTo(form.replace("%s", "<hidden>"));
+        }
+    }
+
+    @Test
+    void shouldMaskPasswordsThatContainSeparators() {
+        assertThat(Passwords.masked("amqp://app:a/b?c@mq/shop")).isEqualTo("amqp://app:<hidden>@mq/shop");
+        assertThat(Passwords.masked("db;password={a;b}}c};x=1")).isEqualTo("db;password=<hidden>;x=1");
+        assertThat(Passwords.masked("db;password=a&b c;x=1")).isEqualTo("db;password=<hidden>;x=1");
+        assertThat(Passwords.masked("Plain required password=\"a b\";")).isEqualTo("Plain required password=<hidden>;");
+        assertThat(Passwords.masked("{\"apiKey\": \"a\\\",b\", \"x\": 1}"))
+                .isEqualTo("{\"apiKey\": <hidden>, \"x\": 1}");
+    }
+
+    @Test
+    void shouldLeaveOtherValuesAlone() {
+        for (String value : List.of(
+                "",
+                "500ms",
+                "https://example.com:8443/@alice?mail=a@b",
+                "http://[::1]:80/@a",
+                "ssh://git@example.com:22/repo",
+                "https://token.example.com:443",
+                "jdbc:h2:mem:test;password=;bypass=true",
+                "jdbc:oracle:thin:@db:1521/shop")) {
+            assertThat(Passwords.masked(value)).isEqualTo(value);
+        }
+    }
+
+    @Test
+    @Timeout(20)
+    void shouldTakeLinearTime() {
+        for (String part :
+                List.of("a", " ", "://a:", "://", "a=", "pwd=;", "pwd={", "a ", "jdbc:oracle:thin:a/", "@")) {
+            assertThat(Passwords.masked("x" + part.repeat(500_000 / part.length()) + "=1"))
+                    .startsWith("x");
+        }
+    }
+
+    @Test
+    void shouldHideMoreKeysInTextThanInJson() {
+        for (String key : List.of(
+                "db.pwd", "DB_PWD", "credentials.github", "ci.tokens.npm", "smtpPass", "aws.accessKey", "api.key")) {
+            assertThat(Passwords.shown(key, "x")).as(key).isEqualTo("<hidden>");
+            assertThat(SecretNames.isSecret(key)).as(key).isFalse();
+        }
+        for (String key : List.of("password.length", "cache.bypass", "partition.key", "max-tokens.chat", "pass.rate")) {
+            assertThat(Passwords.shown(key, "x")).as(key).isEqualTo("x");
+        }
+    }
+}
