@@ -338,6 +338,9 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
+          <configuration>
+            <useModulePath>false</useModulePath>
+          </configuration>
           <executions>
             <execution>
               <goals>
@@ -352,6 +355,8 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
           <configuration>
+            <!-- Later steps change the jar, and must not find their own result. -->
+            <forceCreation>true</forceCreation>
             <archive>
               <!-- Each module names itself. -->
               <manifestEntries>
@@ -375,6 +380,26 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
+        </plugin>
+        <plugin>
+          <groupId>org.moditect</groupId>
+          <artifactId>moditect-maven-plugin</artifactId>
+          <version>1.3.0.Final</version>
+          <executions>
+            <execution>
+              <id>module</id>
+              <phase>package</phase>
+              <goals>
+                <goal>add-module-info</goal>
+              </goals>
+              <configuration>
+                <overwriteExistingFiles>true</overwriteExistingFiles>
+                <module>
+                  <moduleInfoFile>${project.basedir}/src/main/module/module-info.java</moduleInfoFile>
+                </module>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -618,7 +643,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
-              <!-- On the class path: an automatic module exports less than the jar holds. -->
+              <!-- On the class path, as the sources are compiled. -->
               <legacyMode>true</legacyMode>
               <!-- The API alone: without the internals, and without src/engine. A star stands for one level. -->
               <sourcepath>${project.basedir}/src/main/java</sourcepath>

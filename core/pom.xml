@@ -289,6 +289,13 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <!-- Ours takes its place, see src/engine. -->
+                  <artifact>com.esotericsoftware:reflectasm</artifact>
+                  <excludes>
+                    <exclude>com/esotericsoftware/reflectasm/AccessClassLoader.class</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <!-- Ours take their place, see src/engine. -->
                   <artifact>io.atomix:atomix-raft</artifact>
                   <excludes>
@@ -341,6 +348,11 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <!-- After the shading. -->
+        <groupId>org.moditect</groupId>
+        <artifactId>moditect-maven-plugin</artifactId>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -137,11 +137,19 @@ public enum ConfigFormat {
     private void requireLibrary() {
         try {
             if (!libraryClass.isEmpty()) {
-                Class.forName(libraryClass, false, ConfigFormat.class.getClassLoader());
+                Class<?> library = Class.forName(libraryClass, false, ConfigFormat.class.getClassLoader());
+                ConfigFormat.class
+                        .getModule()
+                        .addReads(library.getModule()); // it may be on the class path, and Confab a module
             }
         } catch (ClassNotFoundException e) {
+            String module = this == YAML ? "org.snakeyaml.engine" : "tools.jackson.core";
+            String inModule =
+                    ConfigFormat.class.getModule().isNamed() ? ", and 'requires " + module + "' to your module" : "";
             throw new IllegalStateException(
-                    "reading " + this + " needs " + libraryCoordinates + " on the class path; add that dependency", e);
+                    "reading " + this + " needs " + libraryCoordinates + " on the class path; add that dependency"
+                            + inModule,
+                    e);
         }
     }
 

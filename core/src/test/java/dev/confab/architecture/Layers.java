@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Which packages are API, which are internal, and what each may name. */
-final class Layers {
+public final class Layers {
 
     /** What programs use. They may name each other and internals. */
-    private static final Set<String> API = Set.of(
+    public static final Set<String> API = Set.of(
             "dev.confab",
             "dev.confab.format",
             "dev.confab.gossip",

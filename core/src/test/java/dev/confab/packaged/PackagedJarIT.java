@@ -119,7 +119,7 @@ class PackagedJarIT {
                     .filter(name -> name.endsWith(".class") || name.startsWith("META-INF/services/"))
                     .filter(name -> !name.startsWith("dev/confab/"))
                     .toList();
-            assertThat(foreign).isEmpty();
+            assertThat(foreign).containsExactly("module-info.class");
             assertThat(jar.getManifest().getMainAttributes().getValue("Automatic-Module-Name"))
                     .isEqualTo("dev.confab");
             assertThat(jar.stream().map(Object::toString))

@@ -96,11 +96,16 @@ final class InterfaceProxy implements InvocationHandler {
         for (Method method : type.getMethods()) {
             if (method.isDefault()) {
                 Class<?> owner = method.getDeclaringClass();
-                MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(owner, MethodHandles.lookup());
-                defaults.put(signature(method), lookup.unreflectSpecial(method, owner));
+                defaults.put(signature(method), lookupIn(owner).unreflectSpecial(method, owner));
             }
         }
         return new Maker(type, List.copyOf(names), Map.copyOf(defaults));
+    }
+
+    /** A named module does not read the application's unless it asks to. */
+    private static MethodHandles.Lookup lookupIn(Class<?> type) throws IllegalAccessException {
+        InterfaceProxy.class.getModule().addReads(type.getModule());
+        return MethodHandles.privateLookupIn(type, MethodHandles.lookup());
     }
 
     /** What that method was given on an instance; null where it is one of ours on which its default answers. */
@@ -108,9 +113,7 @@ final class InterfaceProxy implements InvocationHandler {
         return Proxy.isProxyClass(instance.getClass())
                         && Proxy.getInvocationHandler(instance) instanceof InterfaceProxy own
                 ? own.bound.get(method.getName())
-                : MethodHandles.privateLookupIn(method.getDeclaringClass(), MethodHandles.lookup())
-                        .unreflect(method)
-                        .invoke(instance);
+                : lookupIn(method.getDeclaringClass()).unreflect(method).invoke(instance);
     }
 
     @Override

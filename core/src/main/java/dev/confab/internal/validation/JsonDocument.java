@@ -11,7 +11,11 @@ public interface JsonDocument {
     /** Reads a JSON Schema; one that is none, or that nothing here can read, has {@link #faults}. */
     static JsonDocument of(String text) {
         try { // before anything that names it is loaded
-            Class.forName("dev.harrel.jsonschema.Validator", false, JsonDocument.class.getClassLoader());
+            Class<?> library =
+                    Class.forName("dev.harrel.jsonschema.Validator", false, JsonDocument.class.getClassLoader());
+            JsonDocument.class
+                    .getModule()
+                    .addReads(library.getModule()); // it may be on the class path, and Confab a module
         } catch (ClassNotFoundException e) {
             String expected = "checked by " + LIBRARY + ", which this node lacks on its class path: add it";
             return new Unreadable(List.of(JsonFault.ofWhole(expected, text)));

@@ -44,6 +44,7 @@ public final class ApiAccess<A> {
 
     private A initialize() {
         try {
+            ApiAccess.class.getModule().addReads(type.getModule()); // most API types are in the module above
             MethodHandles.lookup().ensureInitialized(type);
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(type + " must be public", e);

@@ -1,0 +1,44 @@
+/** Added to the jar after the engine is shaded into it; the sources are compiled and tested on the class path. */
+module dev.confab {
+    requires transitive dev.confab.gossip;
+    requires com.esotericsoftware.kryo.kryo5;
+    requires com.github.benmanes.caffeine;
+    requires org.slf4j;
+
+    // The status page.
+    requires jdk.httpserver;
+
+    // The engine's Guava and Objenesis.
+    requires java.logging;
+    requires jdk.unsupported;
+
+    requires static dev.harrel.jsonschema;
+    requires static micrometer.core;
+    requires static org.snakeyaml.engine;
+    requires static tools.jackson.core;
+
+    requires static java.desktop;
+    requires static spring.aop;
+    requires static spring.beans;
+    requires static spring.boot;
+    requires static spring.boot.autoconfigure;
+    requires static spring.boot.health;
+    requires static spring.context;
+    requires static spring.core;
+
+    exports dev.confab;
+    exports dev.confab.format;
+    exports dev.confab.history;
+    exports dev.confab.metrics;
+    exports dev.confab.model;
+    exports dev.confab.replica;
+    exports dev.confab.rollout;
+    exports dev.confab.runtime;
+    exports dev.confab.schema;
+    exports dev.confab.settings;
+    exports dev.confab.source;
+    exports dev.confab.spring;
+    exports dev.confab.watch;
+
+    opens dev.confab.spring to spring.beans, spring.boot, spring.context, spring.core;
+}

@@ -1,0 +1,50 @@
+package app;
+
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
+import dev.confab.ConfigMap;
+import dev.confab.format.ConfigFormat;
+import dev.confab.settings.Default;
+import java.io.InputStream;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+
+/** Uses each part of Confab that loads a library, reflects or reads a resource. */
+public class Main {
+
+    record Pool(@Default("1") int size) {}
+
+    interface Limits {
+        @Default("1")
+        int size();
+
+        default int twice() {
+            return 2 * size();
+        }
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        String page;
+        try (ServerSocket free = new ServerSocket(0)) {
+            page = "127.0.0.1:" + free.getLocalPort();
+        }
+        ConfabOptions options = ConfabOptions.builder().dataDirectory(Path.of(arguments[0])).statusPage(page).build();
+        try (Confab confab = Confab.start(options).awaitReady(Duration.ofSeconds(30));
+                InputStream html = URI.create("http://" + page + "/").toURL().openStream()) {
+            ConfigMap map = confab.map("app");
+            map.put("pool.size", "4").join();
+            System.out.println(map.bind("pool", Pool.class).get());
+            System.out.println("twice " + map.bind("pool", Limits.class).get().twice());
+            System.out.println(new String(html.readAllBytes(), StandardCharsets.UTF_8).contains("<html") ? "page" : "no page");
+        }
+        try {
+            System.out.println(ConfigFormat.YAML.parse("a.yml", "a: 1", Set.of()));
+        } catch (IllegalStateException e) {
+            System.out.println(e.getMessage());
+        }
+    }
+}

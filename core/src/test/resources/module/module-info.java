@@ -1,0 +1,5 @@
+module app {
+    requires dev.confab;
+
+    opens app to dev.confab;
+}
