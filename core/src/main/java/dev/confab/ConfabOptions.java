@@ -333,7 +333,7 @@ public final class ConfabOptions {
 
         /**
          * Serves a page about this node and its cluster over HTTP at that {@code host:port}, for browsers and {@code curl}; it only reads. To
-         * other machines it answers {@code /live}, {@code /ready} and {@code /metrics} alone. Needs the module {@code jdk.httpserver}.
+         * other machines it answers {@code /live}, {@code /ready} and {@code /metrics} alone. Needs {@code netty-codec-http}.
          * Default: none.
          */
         public Builder statusPage(String address) {

@@ -8,6 +8,10 @@ import java.util.Map;
 /** Decides who may see what, and answers. Knows nothing of sockets. Thread-safe. */
 final class PageRouter {
 
+    static final String LIVE = "/live";
+    static final String READY = "/ready";
+    static final String METRICS = "/metrics";
+
     private static final String PAGE = "/";
     private static final String JSON = "/status.json";
 
@@ -29,24 +33,14 @@ final class PageRouter {
     }
 
     PageResponse answer(PageRequest request) {
-        if (!hosts.accepts(request.host())) {
-            return PageResponse.line(
-                    403, "open this page by an IP address or as localhost, or name its host in statusPage(...)");
-        }
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             return PageResponse.line(405, "this page can only be read; changes are made with the command line");
         }
         return switch (request.path()) {
-            case "/live" -> PageResponse.line(200, "live");
-            case "/ready" -> ready();
-            case "/metrics" -> metrics();
-            default ->
-                request.isLocal() || isShownBeyondLoopback
-                        ? page(request)
-                        : PageResponse.line(
-                                403,
-                                "beyond this machine there are only /live, /ready and /metrics, unless the node has"
-                                        + " statusPageBeyondLoopback()");
+            case LIVE -> PageResponse.line(200, "live");
+            case READY -> ready();
+            case METRICS -> metrics();
+            default -> page(request);
         };
     }
 
@@ -64,6 +58,16 @@ final class PageRouter {
     }
 
     private PageResponse page(PageRequest request) {
+        if (!hosts.accepts(request.host())) {
+            return PageResponse.line(
+                    403, "open this page by an IP address or as localhost, or name its host in statusPage(...)");
+        }
+        if (!request.isLocal() && !isShownBeyondLoopback) {
+            return PageResponse.line(
+                    403,
+                    "beyond this machine there are only /live, /ready and /metrics, unless the node has"
+                            + " statusPageBeyondLoopback()");
+        }
         PageResponse asset = ASSETS.get(request.path());
         if (asset != null) {
             return asset;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** The status page of a node, or nothing if the node has none. Thread-safe. */
 public final class StatusPage implements AutoCloseable {
 
-    /** The only class that names the JDK's HTTP server, whose module is not loaded without a page. */
+    /** Null without a page; Netty's HTTP codec is then never loaded. */
     private final @Nullable PageServer server;
 
     private StatusPage(@Nullable PageServer server) {
@@ -18,18 +18,23 @@ public final class StatusPage implements AutoCloseable {
      *
      * @param options null for no page
      * @throws java.io.UncheckedIOException if the port is in use or the address is not one of this machine
-     * @throws IllegalStateException if this Java has no HTTP server
+     * @throws IllegalStateException if {@code netty-codec-http} is missing
      */
     public static StatusPage listen(@Nullable PageOptions options) {
         if (options == null) {
             return new StatusPage(null);
         }
+        requireCodec();
+        return new StatusPage(PageServer.bind(options));
+    }
+
+    private static void requireCodec() {
         try {
-            return new StatusPage(PageServer.bind(options));
-        } catch (NoClassDefFoundError e) {
+            Class.forName("io.netty.handler.codec.http.HttpServerCodec");
+        } catch (ClassNotFoundException | LinkageError e) {
             throw new IllegalStateException(
-                    "statusPage(...) needs the module jdk.httpserver, which this Java runs without; add it with"
-                            + " --add-modules jdk.httpserver",
+                    "statusPage(...) needs io.netty:netty-codec-http, which cannot be loaded; add that jar, in the"
+                            + " version of the other Netty jars",
                     e);
         }
     }

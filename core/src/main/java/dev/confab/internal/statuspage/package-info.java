@@ -1,5 +1,5 @@
 /**
- * The page that shows a node and its cluster to people and probes, over the JDK's HTTP server. It only reads. A {@link
+ * The page that shows a node and its cluster to people and probes, over HTTP. It only reads. A {@link
  * dev.confab.internal.statuspage.StatusReport} holds what is shown; HTML, text and JSON are written from it. Read {@link
  * dev.confab.internal.statuspage.PageRouter} first.
  */

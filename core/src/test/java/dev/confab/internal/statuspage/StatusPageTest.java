@@ -163,9 +163,12 @@ final class StatusPageTest {
         "10.0.0.5:7680, 200",
         "[::1]:7680, 200"
     })
-    void shouldRefuseForeignHostNames(String host, String status) throws IOException {
-        for (String path : List.of("/", "/metrics", "/live")) {
+    void shouldRefuseForeignHostNamesOnlyForThePage(String host, String status) throws IOException {
+        for (String path : List.of("/", "/status.json")) {
             assertThat(http.get(path, "Host: " + host)).startsWith("HTTP/1.1 " + status);
+        }
+        for (String path : List.of("/metrics", "/live", "/ready")) {
+            assertThat(http.get(path, "Host: " + host)).startsWith("HTTP/1.1 200");
         }
     }
 
@@ -233,7 +236,7 @@ final class StatusPageTest {
     void shouldNotLetSlowClientsHoldUpOthers() throws IOException {
         List<Socket> slow = new ArrayList<>();
         try {
-            for (int i = 0; i < RequestThreads.THREADS_MAX - 2; i++) {
+            for (int i = 0; i < 50; i++) {
                 slow.add(http.open());
                 Http.write(slow.get(i), "GET / HTTP/1.1\r\nHost: ");
             }
@@ -252,6 +255,17 @@ final class StatusPageTest {
                 .isInstanceOf(UncheckedIOException.class)
                 .hasMessage("the status page cannot listen on 127.0.0.1:" + PORT
                         + ": Address already in use; give statusPage(...) a free port on an address of this machine");
+    }
+
+    @Test
+    void shouldFreeItsPortIfTheNodeFailsToStart() {
+        int port = TestCluster.freePorts(1).get(0);
+
+        assertThatThrownBy(() ->
+                        Confab.start(options(port).listen("127.0.0.1:" + PORT).build()))
+                .isInstanceOf(UncheckedIOException.class);
+
+        Confab.start(options(port).build()).close();
     }
 
     @Test

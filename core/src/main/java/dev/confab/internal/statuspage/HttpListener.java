@@ -1,0 +1,86 @@
+package dev.confab.internal.statuspage;
+
+import dev.confab.internal.gossip.transport.ShortLivedThread;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** An HTTP/1.1 server with one thread of its own for all connections. A request that waits for its answer holds no thread. Thread-safe. */
+final class HttpListener {
+
+    private static final int BACKLOG = 1_024;
+    private static final long CLOSE_MILLIS_MAX = 1_000;
+
+    private final EventLoopGroup group;
+    private final ChannelFuture bound;
+    private volatile Function<PageRequest, CompletableFuture<PageResponse>> handler =
+            request -> CompletableFuture.completedFuture(PageResponse.line(503, "this node is starting"));
+
+    @SuppressWarnings("deprecation") // the only event loop group that Netty 4.1 and 4.2 both have
+    private HttpListener(InetSocketAddress address, Duration timeout) {
+        HttpConnections connections = new HttpConnections();
+        this.group = new NioEventLoopGroup(1, new DefaultThreadFactory("confab-status-page-io", true));
+        this.bound = new ServerBootstrap()
+                .group(group)
+                .channel(NioServerSocketChannel.class)
+                .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                .option(ChannelOption.AUTO_READ, false)
+                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+                .childHandler(new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel channel) {
+                        HttpMessages.addCodec(channel.pipeline());
+                        channel.pipeline()
+                                .addLast(new HttpConnection(
+                                        channel, connections, request -> handler.apply(request), timeout));
+                    }
+                })
+                .bind(address)
+                .awaitUninterruptibly();
+    }
+
+    /**
+     * Takes the port; clients wait until {@link #serve}.
+     *
+     * @param timeout for a client to send its request, and again for the answer to be made and received
+     */
+    static HttpListener bind(InetSocketAddress address, Duration timeout) throws IOException {
+        HttpListener listener =
+                ShortLivedThread.call("confab-status-page-start", () -> new HttpListener(address, timeout));
+        Throwable failure = listener.bound.cause();
+        if (failure != null) {
+            listener.close();
+            throw failure instanceof IOException io ? io : new IOException(failure.toString(), failure);
+        }
+        return listener;
+    }
+
+    /** Accepts clients from now on. The handler runs on the server's thread and must not block. */
+    void serve(Function<PageRequest, CompletableFuture<PageResponse>> handler) {
+        this.handler = handler;
+        Channel server = bound.channel();
+        server.eventLoop().execute(() -> server.config().setAutoRead(true));
+    }
+
+    int port() {
+        return ((InetSocketAddress) bound.channel().localAddress()).getPort();
+    }
+
+    /** Closes the port and all connections, and waits for that. Idempotent. */
+    void close() {
+        group.shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS).awaitUninterruptibly(CLOSE_MILLIS_MAX);
+    }
+}

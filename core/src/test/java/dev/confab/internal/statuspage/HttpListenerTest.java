@@ -1,0 +1,159 @@
+package dev.confab.internal.statuspage;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The server with clients that are slow, stalled or confused. */
+final class HttpListenerTest {
+
+    private static final int LARGE_BYTES = 6 << 20;
+    private static final Duration NEVER = Duration.ofMinutes(5);
+
+    private final Workers workers = new Workers("test", 1);
+    private final CompletableFuture<PageResponse> slow = new CompletableFuture<>();
+    private final AtomicInteger handled = new AtomicInteger();
+    private final List<Socket> sockets = new ArrayList<>();
+    private HttpListener listener;
+    private Http http;
+
+    private void start(Duration timeout) throws IOException {
+        listener = HttpListener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), timeout);
+        listener.serve(this::answer);
+        http = new Http(listener.port());
+    }
+
+    private CompletableFuture<PageResponse> answer(PageRequest request) {
+        handled.incrementAndGet();
+        return switch (request.path()) {
+            case "/slow" -> workers.answer(slow::join);
+            case "/large" -> CompletableFuture.completedFuture(PageResponse.line(200, "x".repeat(LARGE_BYTES)));
+            case "/broken" -> throw new IllegalStateException("thrown by the test");
+            default -> CompletableFuture.completedFuture(PageResponse.line(200, "path " + request.path()));
+        };
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        slow.complete(PageResponse.line(200, "late"));
+        listener.close();
+        workers.close();
+        for (Socket socket : sockets) {
+            socket.close();
+        }
+    }
+
+    private Socket send(String text) throws IOException {
+        Socket socket = http.open();
+        sockets.add(socket);
+        Http.write(socket, text);
+        return socket;
+    }
+
+    private static String get(String path) {
+        return "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
+    }
+
+    private static String rest(Socket socket) throws IOException {
+        return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+    }
+
+    @Test
+    void shouldAnswerAProbeWhileEveryLimitIsReached() throws IOException {
+        start(NEVER);
+        Socket waiting = send(get("/slow"));
+        for (int i = 0; i < Workers.WAITING_MAX; i++) {
+            send(get("/slow"));
+        }
+        await().until(() -> handled.get() == Workers.WAITING_MAX + 1);
+        Socket oldest = send("");
+        for (int i = 0; i < HttpConnections.RECEIVING_MAX + 20; i++) {
+            send(i % 2 == 0 ? "" : "GET / HTTP/1.1\r\nHost: ");
+        }
+
+        assertThat(http.get("/live")).startsWith("HTTP/1.1 200");
+        assertThat(http.get("/slow")).startsWith("HTTP/1.1 503").contains("try again");
+        assertThat(rest(oldest)).isEmpty();
+        slow.complete(PageResponse.line(200, "late"));
+        waiting.shutdownOutput();
+        assertThat(rest(waiting)).endsWith("late\n");
+    }
+
+    @Test
+    void shouldCloseStalledConnectionsAfterTheTimeout() throws IOException {
+        start(Duration.ofMillis(200));
+
+        for (Socket stalled : List.of(send(""), send("GET / HT"), send(get("/slow")), send(get("/idle")))) {
+            assertThat(rest(stalled)).doesNotContain("late");
+        }
+    }
+
+    @Test
+    void shouldDropTheOldestAnswerThatNobodyReads() throws IOException {
+        start(NEVER);
+        for (int i = 0; i <= HttpConnections.SENDING_MAX; i++) {
+            assertThat(send(get("/large")).getInputStream().read()).isEqualTo('H');
+        }
+
+        assertThat(http.get("/live")).startsWith("HTTP/1.1 200");
+        assertThat(rest(sockets.get(0)).length()).isLessThan(LARGE_BYTES);
+    }
+
+    @Test
+    void shouldAnswerPipelinedRequestsInOrderUpToTheLimit() throws IOException {
+        start(NEVER);
+        Socket socket = send(get("/slow") + get("/next").repeat(HttpConnection.PIPELINED_MAX + 5));
+        await().until(() -> handled.get() == 1);
+
+        slow.complete(PageResponse.line(200, "late"));
+
+        String answers = rest(socket);
+        assertThat(answers).containsSubsequence("late", "path /next", "Connection: close");
+        assertThat(answers.lines().filter(line -> line.startsWith("HTTP/"))).hasSize(HttpConnection.PIPELINED_MAX);
+    }
+
+    @Test
+    void shouldSayWhatIsWrong() throws IOException {
+        start(NEVER);
+
+        assertThat(http.get("/", "Cookie: " + "c".repeat(20_000))).startsWith("HTTP/1.1 200");
+        assertThat(http.get("/", "Cookie: " + "c".repeat(1_000_000))).startsWith("HTTP/1.1 431");
+        assertThat(http.get("/" + "p".repeat(10_000))).startsWith("HTTP/1.1 414");
+        assertThat(http.get("/%zz")).startsWith("HTTP/1.1 400");
+        assertThat(http.send("POST", "/", "Content-Length: 100000")).startsWith("HTTP/1.1 413");
+        assertThat(http.get("/broken")).startsWith("HTTP/1.1 500");
+        assertThat(rest(send("GET /old HTTP/1.0\r\n\r\n"))).endsWith("path /old\n");
+    }
+
+    @Test
+    void shouldEndEveryDamagedRequestWithoutAnInternalError() throws IOException {
+        start(NEVER);
+        long seed = new Random().nextLong();
+        Random random = new Random(seed);
+        for (int i = 0; i < 300; i++) {
+            byte[] request = "POST /a?q=b HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n1\r\nx\r\n0\r\n\r\n"
+                    .getBytes(ISO_8859_1);
+            random.ints(random.nextInt(4), 0, request.length).forEach(at -> request[at] = (byte) random.nextInt());
+            try (Socket socket = http.open()) {
+                socket.getOutputStream()
+                        .write(request, 0, i % 3 == 0 ? random.nextInt(request.length) : request.length);
+                socket.shutdownOutput();
+
+                assertThat(rest(socket)).as("seed %d", seed).doesNotContain("HTTP/1.1 500");
+            }
+        }
+    }
+}
