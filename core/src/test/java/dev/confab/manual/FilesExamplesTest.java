@@ -17,7 +17,7 @@ final class FilesExamplesTest {
 
     private static FileSource publish(Confab confab, Path directory) {
         FileSource source = confab.publishFrom(
-                FileSourceOptions.directory(directory, "prod/acme", ImportMode.REPLACE) // as /etc/shop
+                FileSourceOptions.directory(directory, "prod/acme", ImportMode.REPLACE) // such as /etc/shop
                         .gitRevision(() -> Optional.ofNullable(System.getenv("GIT_REVISION")))
                         .onProblem(problem -> System.err.println(problem.message()))
                         .build());

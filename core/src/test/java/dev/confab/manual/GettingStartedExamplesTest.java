@@ -37,7 +37,7 @@ final class GettingStartedExamplesTest {
     private static ConfabOptions threeNodes() {
         ConfabOptions options = ConfabOptions.builder()
                 .cluster("shop")
-                .node("orders-1") // another name on each
+                .node("orders-1") // unique for each node
                 .listen("10.0.0.1:7600") // its own address
                 .seeds("10.0.0.1:7600", "10.0.0.2:7600", "10.0.0.3:7600") // the same list on each
                 .dataDirectory(Path.of("/var/lib/shop/confab"))
@@ -89,7 +89,7 @@ final class GettingStartedExamplesTest {
         try (Confab confab = Confab.startInMemory()) { // no port, no disk
             Shop shop = new Shop(confab); // registers its listeners
             confab.map("prod/acme/orders").put("limit", "7");
-            confab.awaitListeners(Duration.ofSeconds(5)); // they were told of it, and have returned
+            confab.awaitListeners(Duration.ofSeconds(5)); // until they have handled the write
             assertEquals(7, shop.limit());
         }
 

@@ -18,7 +18,7 @@ final class ListenersExamplesTest {
 
     private static void listen(ConfigMap orders, ExecutorService executor) {
         Subscription every = orders.listen(Watch.prefix("checkout."), event -> {
-            for (KeyChange change : event.changes()) { // all that one commit did to these keys
+            for (KeyChange change : event.changes()) { // one commit's changes to these keys
                 System.out.println(event.author() + ": " + change.key() + " = " + change.newValue());
             }
         });

@@ -48,7 +48,7 @@ final class ReadingExamplesTest {
     @Test
     void shouldReadTexts() {
         Optional<String> limit = orders.get("limit");
-        String timeout = orders.get("timeout", "500ms"); // or this, if nobody has set it
+        String timeout = orders.get("timeout", "500ms"); // with a fallback
         VersionedValue versioned = orders.versioned("limit").orElseThrow(); // value, version, revision
         Map<String, String> all = orders.toMap(); // sorted, all of one revision
 
@@ -83,17 +83,17 @@ final class ReadingExamplesTest {
         LayeredMap layers = confab.layered("prod", "acme", "orders") // over prod/acme, prod and global
                 .overriddenBy(Overrides.environment("SHOP_")); // above them, on this machine only
         Setting<Integer> limit = layers.setting("limit", Integer.class, 100);
-        System.out.println(layers.explain("limit")); // which layer, who wrote it, who was told
+        System.out.println(layers.explain("limit")); // its layer, its author, who was notified
 
         assertThat(limit.get()).isEqualTo(5);
     }
 
     @Test
     void shouldReadWhatAnotherProcessWrote() {
-        Token token = orders.put("limit", "6").join().token(); // here; hand token.toString() on in a header
+        Token token = orders.put("limit", "6").join().token(); // the writer passes token.toString() in a header
 
         String text = token.toString();
-        confab.awaitAtLeast(text, Duration.ofSeconds(2)).join(); // there; then read
+        confab.awaitAtLeast(text, Duration.ofSeconds(2)).join(); // the receiver waits, then reads
 
         assertThat(orders.get("limit")).contains("6");
     }

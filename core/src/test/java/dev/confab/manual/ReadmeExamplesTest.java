@@ -21,7 +21,7 @@ final class ReadmeExamplesTest {
                 .cluster("shop")
                 .node("orders-1")
                 .listen("127.0.0.1:7600")
-                .seeds("127.0.0.1:7600") // with three nodes the addresses of all three, the same list on each
+                .seeds("127.0.0.1:7600") // with three nodes, list all three on each
                 .dataDirectory(Path.of("target/orders-1"))
                 .build();
 

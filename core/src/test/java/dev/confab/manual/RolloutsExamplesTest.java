@@ -38,7 +38,7 @@ final class RolloutsExamplesTest {
                 .put("prod/acme/web", "login.new", "true")
                 .to(Audience.requests().label("tier", "beta"))
                 .steps(Step.percent(100))
-                .paused() // stays so until somebody promotes or aborts it
+                .paused() // until somebody promotes or aborts it
                 .start()
                 .join();
 

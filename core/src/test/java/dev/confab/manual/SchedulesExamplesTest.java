@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class SchedulesExamplesTest {
 
     private static void schedule(Confab confab, ConfigMap orders) {
-        orders.as("alice").because("INC-1").put("checkout.limit", "0", Duration.ofMinutes(30)); // then what was before
+        orders.as("alice").because("INC-1").put("checkout.limit", "0", Duration.ofMinutes(30)); // then the old value
 
         confab.transaction()
                 .put("prod/acme/orders", "checkout.provider", "new")
@@ -24,7 +24,7 @@ final class SchedulesExamplesTest {
         for (Pending pending : confab.pending()) { // sorted by due time
             System.out.println(pending.due() + " " + pending.author() + " " + pending);
         }
-        confab.cancel(confab.pending().get(0)).join(); // a scheduled change is off, a temporary value stays
+        confab.cancel(confab.pending().get(0)).join(); // drops a scheduled change, or keeps a temporary value
     }
 
     @Test

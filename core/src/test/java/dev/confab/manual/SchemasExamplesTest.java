@@ -8,6 +8,7 @@ import dev.confab.ConfigSchema;
 import dev.confab.model.InvalidValueException;
 import dev.confab.schema.Rule;
 import dev.confab.schema.ValueKind;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
@@ -35,8 +36,22 @@ final class SchemasExamplesTest {
             orders.put("timeout", "5m").join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof InvalidValueException invalid) {
-                invalid.violations().forEach(System.out::println); // all that is wrong, at once
+                invalid.violations().forEach(System.out::println); // all violations at once
             }
+        }
+    }
+
+    @Test
+    void shouldGuardOnlyItsOwnNamespace() {
+        try (Confab confab = Confab.startInMemory()) {
+            confab.schema("prod")
+                    .set(Rule.of("timeout").type(ValueKind.DURATION).build())
+                    .join();
+
+            confab.map("prod/acme/orders").put("timeout", "soon").join();
+
+            assertThat(confab.layered("prod", "acme", "orders").get("timeout")).contains("soon");
+            assertThat(confab.map("prod").put("timeout", "soon")).failsWithin(Duration.ofSeconds(10));
         }
     }
 
