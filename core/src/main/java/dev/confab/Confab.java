@@ -207,7 +207,7 @@ public final class Confab implements AutoCloseable {
      * all. {@code layered("prod", "acme", "orders")} reads {@code prod/acme/orders} over {@code prod/acme} over {@code prod} over
      * {@code global}. The first call for each choice of layers costs time in proportion to their keys.
      *
-     * @throws dev.confab.replica.BoundExceededException where this node has as many choices of layers as it may
+     * @throws IllegalArgumentException if the names make an invalid namespace, the same namespace twice, or more than 16 layers
      */
     public LayeredMap layered(String... names) {
         return LayeredMap.of(node, List.of(names));
