@@ -26,7 +26,6 @@ import dev.confab.watch.Subscription;
 import dev.confab.watch.Watch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -223,6 +222,16 @@ public final class ConfigMap extends ConfigView {
         return node.calls().answer(() -> imported.write(context), outcome -> ImportResult.of(replica, outcome));
     }
 
+    /**
+     * As {@link #importValues(Map, ImportMode)}, but only if nothing in this namespace has changed after that revision. With the
+     * revision of a {@linkplain #dryRunImport dry run}, it writes exactly the differences of that dry run, or nothing.
+     *
+     * @return a future of {@code Committed}, {@code Unchanged} or {@code Conflict}
+     */
+    public CompletableFuture<Outcome> importIfRevision(Map<String, String> values, ImportMode mode, long revision) {
+        return write(new NamespaceImport(node, name, mode, values).commandIf(revision));
+    }
+
     /** What an import of that file would change if it were committed now. Writes nothing. */
     public Difference previewImport(Path file, ImportMode mode, String... profiles) {
         return Difference.between(stable().toMap(), read(file, mode, FormatLimits.DEFAULTS, profiles), mode);
@@ -252,7 +261,7 @@ public final class ConfigMap extends ConfigView {
     public void exportFile(Path file) {
         byte[] text = export(ConfigFormat.of(file)).getBytes(StandardCharsets.UTF_8);
         try {
-            DurableFile.replace(file, ByteBuffer.wrap(text));
+            DurableFile.replaceUserFile(file, out -> out.write(text));
         } catch (IOException e) {
             throw new UncheckedIOException("file must be writable, was " + file + " (" + e + ")", e);
         }

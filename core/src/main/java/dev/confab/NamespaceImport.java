@@ -57,6 +57,19 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
                 List.of(merged));
     }
 
+    /** The command that is carried out only if the namespace has not changed after that revision. */
+    Command commandIf(long revision) {
+        Namespace present = node.replica().state().namespace(namespace);
+        boolean isMerge = mode == ImportMode.MERGE;
+        // What a merge removes is right only for the state that this node has, which may be older than the revision.
+        long seen = isMerge ? Math.min(revision, present.revision()) : revision;
+        return new Command.Assign(
+                List.of(new Condition.Unchanged(namespace, seen)),
+                isMerge
+                        ? List.of(Assignment.merge(namespace, present, values))
+                        : Command.Assign.of(namespace, mode, values).assignments());
+    }
+
     CompletableFuture<Outcome> write(WriteContext context) {
         long deadlineNanos = node.nanoTime() + context.deadline().toNanos();
         Supplier<Duration> left = () -> Duration.ofNanos(Math.max(0, deadlineNanos - node.nanoTime()));

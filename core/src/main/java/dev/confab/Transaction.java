@@ -40,6 +40,12 @@ public final class Transaction {
         return this;
     }
 
+    /** Requires that nothing in the namespace has changed after that revision, such as that of a {@link #dryRun}. */
+    public Transaction ifRevision(String namespace, long revision) {
+        conditions.add(new Condition.Unchanged(SystemNamespaces.requireFree(namespace), revision));
+        return this;
+    }
+
     /** Requires that the key does not exist. */
     public Transaction ifAbsent(String namespace, String key) {
         return ifVersion(namespace, key, Condition.ABSENT);

@@ -49,7 +49,7 @@ public final class BackupFile {
      */
     public static void write(Path file, Backup backup) {
         try {
-            DurableFile.replace(file, out -> write(backup, out));
+            DurableFile.replaceUserFile(file, out -> write(backup, out));
         } catch (IOException e) {
             throw new UncheckedIOException("file must be writable, was " + file + " (" + e + ")", e);
         }

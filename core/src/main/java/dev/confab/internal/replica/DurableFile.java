@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +50,39 @@ public final class DurableFile {
     }
 
     /**
+     * Like {@link #replace(Path, Content)}, for a path that a user named. A symbolic link is followed, and the file keeps its permissions,
+     * because it may hold secrets. A device or a pipe is refused, because the rename would put a regular file in its place.
+     */
+    public static void replaceUserFile(Path file, Content content) throws IOException {
+        if (!Files.exists(file)) {
+            replace(file, content);
+            return;
+        }
+        if (!Files.isRegularFile(file)) {
+            throw new IOException("not a regular file");
+        }
+        Path real = file.toRealPath();
+        replace(real, out -> {
+            if (real.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                copyPermissions(real, temporary(real));
+            }
+            content.writeTo(out);
+        });
+    }
+
+    /** Some mounts refuse every change of permissions; all their files have the same ones. */
+    private static void copyPermissions(Path from, Path to) throws IOException {
+        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(from);
+        if (!permissions.equals(Files.getPosixFilePermissions(to))) {
+            Files.setPosixFilePermissions(to, permissions);
+        }
+    }
+
+    private static Path temporary(Path file) {
+        return file.resolveSibling(file.getFileName() + ".tmp");
+    }
+
+    /**
      * Like {@link #replace(Path, Content)}, and what was in the file before is kept under another name.
      *
      * <p>The order of the steps: the new bytes are whole and durable under a third name, then the old file takes the name of
@@ -59,7 +94,7 @@ public final class DurableFile {
      * @param afterStep run after each step, for the tests
      */
     static void replace(Path file, @Nullable Path previous, Runnable afterStep, Content content) throws IOException {
-        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        Path temporary = temporary(file);
         try {
             write(temporary, content);
             afterStep.run();
