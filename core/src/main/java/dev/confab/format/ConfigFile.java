@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Reads configuration files from disk. Thread-safe; every method blocks on the disk. */
 public final class ConfigFile {
@@ -61,6 +62,16 @@ public final class ConfigFile {
     public static Map<String, String> parse(
             String name, byte[] bytes, ConfigFormat format, FormatLimits limits, String... profiles) {
         return format.parse(name, FileText.decode(name, bytes), new LinkedHashSet<>(List.of(profiles)), limits);
+    }
+
+    /**
+     * The profiles that a file names in the condition of a document or as a group, sorted. No other profile selects anything in it.
+     *
+     * @param name the name of the file in messages
+     * @throws ConfigFormatException if the bytes are not of that format
+     */
+    public static Set<String> profiles(String name, byte[] bytes, ConfigFormat format, FormatLimits limits) {
+        return format.profiles(name, FileText.decode(name, bytes), limits);
     }
 
     /**

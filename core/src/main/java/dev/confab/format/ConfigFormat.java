@@ -116,6 +116,12 @@ public enum ConfigFormat {
         return Collections.unmodifiableMap(ProfileFilter.apply(source, documents(source), profiles));
     }
 
+    /** See {@link ConfigFile#profiles}. */
+    Set<String> profiles(String sourceName, String text, FormatLimits limits) {
+        requireLibrary();
+        return Collections.unmodifiableSet(ProfileFilter.named(documents(SourceText.of(sourceName, text, limits))));
+    }
+
     /**
      * Writes {@code map} sorted by key, so that two exports can be compared line by line. YAML and JSON nest what can be nested
      * and keep flat keys elsewhere, for instance where {@code a} stands beside {@code a.b} or a list has gaps; all values are

@@ -79,6 +79,15 @@ public final class ValueType<T> {
         return optional(of(element));
     }
 
+    /**
+     * Reads a text as a setting of this type reads its value. Placeholders are not resolved.
+     *
+     * @throws RuntimeException what the decoder throws for a bad text; an {@code IllegalArgumentException} for the built-in types
+     */
+    public T decode(String text) {
+        return decoder.decode(text);
+    }
+
     /** Its name, for messages. */
     public String name() {
         return decoder.toString();

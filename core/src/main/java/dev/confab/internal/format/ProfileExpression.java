@@ -1,5 +1,7 @@
 package dev.confab.internal.format;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -39,6 +41,14 @@ public final class ProfileExpression {
     /** Whether that can be the name of a profile. */
     public static boolean isName(String text) {
         return !text.isEmpty() && text.chars().noneMatch(c -> c <= ' ' || "()&|!,".indexOf(c) >= 0);
+    }
+
+    /** The profiles that the expression names. */
+    static List<String> names(String expression) {
+        return Arrays.stream(expression.split("[" + OPERATORS + "]", -1))
+                .map(String::trim)
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     private boolean whole() {

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Picks the documents whose {@code spring.config.activate.on-profile} is absent or matches, and lays them over each other in file
@@ -23,6 +24,19 @@ public final class ProfileFilter {
     public static Map<String, String> apply(SourceText source, List<Document> documents, Set<String> profiles) {
         return new ProfileFilter(source)
                 .result(documents.stream().map(Document::values).toList(), profiles);
+    }
+
+    /** The profiles that conditions name, and those that have a group. */
+    public static Set<String> named(List<Document> documents) {
+        Set<String> names = new TreeSet<>();
+        for (Document document : documents) {
+            SpringKeys.list(document.values(), SpringKeys.ON_PROFILE)
+                    .forEach(expression -> names.addAll(ProfileExpression.names(expression.text())));
+            document.values().keySet().stream()
+                    .filter(key -> SpringKeys.isIn(key, SpringKeys.GROUP))
+                    .forEach(key -> names.add(SpringKeys.groupName(key)));
+        }
+        return names;
     }
 
     private Map<String, String> result(List<Map<String, Scalar>> documents, Set<String> profiles) {

@@ -96,7 +96,7 @@ public final class TypeDecoder<T> {
     }
 
     /** See {@link Decoder#decode}; throws also where that returns null. */
-    T decode(String text) {
+    public T decode(String text) {
         T value = decoder.decode(text);
         if (value == null) {
             throw new IllegalArgumentException(
