@@ -1,32 +1,110 @@
 package dev.confab.cli;
 
+import dev.confab.Confab;
 import dev.confab.history.Comparison;
+import dev.confab.model.Condition;
+import dev.confab.model.Outcome;
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/** Shows what a command would change, and asks before it changes more than one key. */
+/** Shows what a command would change, asks before it changes more than one key, and writes exactly what it showed. Used once. */
 final class Approval {
+
+    /** As the revision of a write: whatever has changed meanwhile. */
+    static final long ANY_REVISION = Long.MAX_VALUE;
+
+    /** How often a write is planned while others keep changing its namespace. */
+    static final int ATTEMPTS_MAX = 20;
 
     @Option(
             names = {"-y", "--yes"},
             description = "Do not ask.")
     private boolean isGiven;
 
-    /** @throws RefusedException if it is not to be */
+    /** Acts as with {@code --yes}; for a command that can change one key at most. */
+    void waive() {
+        isGiven = true;
+    }
+
+    /**
+     * Plans a write, has it approved if it must be, and commits it.
+     *
+     * @param planner plans it for the present state; called again if the namespace has changed
+     * @param write commits it unless the namespace has changed after that revision
+     * @return a conflict if it would now do something else than was approved
+     * @throws RefusedException if it is not approved
+     */
+    Outcome write(
+            Confab confab,
+            ConfabCommand program,
+            Supplier<Plan> planner,
+            LongFunction<CompletableFuture<Outcome>> write) {
+        for (int attempt = 1; ; attempt++) {
+            Plan plan = planner.get();
+            if (isAsked(plan.differences())) {
+                require(program, plan.differences(), plan.rollouts());
+                ClusterCommand.await(confab.sync());
+                return writeApproved(plan, planner, write);
+            }
+            // Nobody is asked, so the difference is shown once it is known to be the one that was written.
+            boolean isForced = isGiven && attempt == ATTEMPTS_MAX;
+            Outcome outcome = ClusterCommand.await(write.apply(isForced ? ANY_REVISION : plan.revision()));
+            if (!(outcome instanceof Outcome.Conflict)) {
+                require(program, plan.differences(), plan.rollouts());
+                if (isForced && !program.isJson()) {
+                    program.warn("the namespace changes all the time; confab history has the exact difference");
+                }
+                return outcome;
+            }
+            if (attempt == ATTEMPTS_MAX) {
+                return outcome;
+            }
+        }
+    }
+
+    /** A change of another key does not void the answer, as long as the write still does the same. */
+    private static Outcome writeApproved(
+            Plan approved, Supplier<Plan> planner, LongFunction<CompletableFuture<Outcome>> write) {
+        for (int attempt = 1; ; attempt++) {
+            Plan plan = planner.get();
+            if (!plan.hasEffectOf(approved)) {
+                return new Outcome.Conflict(
+                        plan.revision(),
+                        new Condition.Unchanged(plan.namespace(), approved.revision()),
+                        plan.revision());
+            }
+            Outcome outcome = ClusterCommand.await(write.apply(plan.revision()));
+            if (!(outcome instanceof Outcome.Conflict) || attempt == ATTEMPTS_MAX) {
+                return outcome;
+            }
+        }
+    }
+
+    /**
+     * Shows the differences, and asks if that is needed.
+     *
+     * @throws RefusedException if it is not to be
+     */
     void require(ConfabCommand program, Collection<Comparison> differences, RolloutNotices rollouts) {
         Console console = program.console();
-        int keys = Differences.keys(differences);
-        boolean isAsked = !isGiven && keys > 1;
+        boolean isAsked = isAsked(differences);
         if (!program.isJson()) {
             console.out().print(Differences.text(differences));
+            console.out().flush();
         } else if (isAsked) {
             console.err().print(Differences.text(differences)); // out is for JSON alone
         }
         if (isAsked) {
-            console.out().flush();
             console.err().print(rollouts.text());
-            ask(console, keys);
+            ask(console, Differences.keys(differences));
         }
+    }
+
+    private boolean isAsked(Collection<Comparison> differences) {
+        return !isGiven && Differences.keys(differences) > 1;
     }
 
     private static void ask(Console console, int keys) {

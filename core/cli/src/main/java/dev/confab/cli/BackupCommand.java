@@ -15,7 +15,7 @@ final class BackupCommand extends ClusterCommand {
 
     @Override
     Report run(Confab confab) {
-        confab.awaitHistory(program().timeout());
+        awaitHistory(confab);
         long revision = confab.backup(file);
         return Report.done(
                 "revision " + revision + " is in " + file + "\n",

@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.Confab;
+import dev.confab.model.Outcome;
 import dev.confab.model.Pending;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,15 +19,17 @@ final class CancelCommand extends ClusterCommand {
     @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
+    @Mixin
+    private WaitOption wait = new WaitOption();
+
     @Override
     Report run(Confab confab) {
         Pending pending = confab.pending().stream()
                 .filter(each -> each.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException("nothing of the id " + id + " is pending"));
-        return Report.of(
-                confab,
-                pending.namespaces(),
-                await(writeOptions.on(confab.transaction()).cancel(pending).commit()));
+        Outcome outcome =
+                await(writeOptions.on(confab.transaction()).cancel(pending).commit());
+        return wait.report(confab, program(), Written.in(pending.namespaces(), outcome));
     }
 }

@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.Confab;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -20,6 +21,7 @@ abstract class ClusterCommand implements Callable<Integer> {
     @Override
     public final Integer call() {
         return program().connection().use(confab -> {
+            warnOfUnknownNamespaces(confab);
             Report report = run(confab);
             program().print(report);
             if (confab.leader().isEmpty()) {
@@ -31,11 +33,48 @@ abstract class ClusterCommand implements Callable<Integer> {
         });
     }
 
+    /** The namespaces that should exist: by default all arguments that the help calls NAMESPACE. */
+    List<String> namespaces() {
+        return spec().args().stream()
+                .filter(argument -> argument.paramLabel().equals("NAMESPACE"))
+                .flatMap(argument -> argument.stringValues().stream())
+                .distinct()
+                .toList();
+    }
+
+    private void warnOfUnknownNamespaces(Confab confab) {
+        for (String namespace : namespaces()) {
+            if (!isKnown(confab, namespace)) {
+                program().warn(unknown(namespace));
+            }
+        }
+    }
+
+    /** @throws IllegalArgumentException if no namespace can have that name */
+    static boolean isKnown(Confab confab, String namespace) {
+        return confab.namespaces().contains(confab.map(namespace).name());
+    }
+
+    static String unknown(String namespace) {
+        return "the namespace " + namespace + " is unknown, it has had no key so far (confab get lists the namespaces)";
+    }
+
+    /** Waits for the history from before this command joined, and warns if some of it is missing. */
+    final void awaitHistory(Confab confab) {
+        if (!confab.awaitHistory(program().timeout())) {
+            program().warn("the older history did not arrive in time and may be missing; try a longer --timeout");
+        }
+    }
+
     final ConfabCommand program() {
+        return (ConfabCommand) spec().root().userObject();
+    }
+
+    private CommandSpec spec() {
         if (spec == null) {
             throw new IllegalStateException("a command must be part of the program");
         }
-        return (ConfabCommand) spec.root().userObject();
+        return spec;
     }
 
     /** Waits for a future of the node, which completes within its deadline, and throws what it failed with. */

@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.internal.text.Escapes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,8 +66,14 @@ final class ConfabCommand {
     /** Runs one command and returns its {@link ExitCode}. */
     static int run(Console console, Map<String, String> environment, String... arguments) {
         ConfabCommand program = new ConfabCommand(console, environment);
-        int exitCode = CommandTree.of(program, console, List.of(arguments)).execute(arguments);
+        int exitCode = LiteralArguments.configure(CommandTree.of(program, console, List.of(arguments)))
+                .execute(arguments);
         console.flush();
+        if (exitCode == ExitCode.DONE && console.hasLostOutput()) {
+            program.complain(
+                    "the command was carried out, but its output is missing or cut off: " + console.outputFailure());
+            return ExitCode.REFUSED;
+        }
         return exitCode;
     }
 
@@ -96,6 +103,11 @@ final class ConfabCommand {
     void complain(String text) {
         console.err().print(text + "\n");
         console.flush();
+    }
+
+    /** Says on standard error what may be a mistake, also with {@code --json}. The exit code stays. */
+    void warn(String text) {
+        complain("warning: " + Escapes.line(text));
     }
 
     void print(Report report) {

@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 record Console(InputStream in, PrintStream out, PrintStream err, boolean isTerminal) {
 
     static Console ofProcess() {
-        return new Console(
-                System.in, stream(FileDescriptor.out), stream(FileDescriptor.err), isTerminal(System.console()));
+        return new Console(System.in, new StandardOutput(), stream(FileDescriptor.err), isTerminal(System.console()));
     }
 
     /** Up to JDK 21 there is a console on a terminal only; later ones always have one, which knows. */
@@ -54,6 +53,16 @@ record Console(InputStream in, PrintStream out, PrintStream err, boolean isTermi
         } catch (IOException e) {
             throw new UncheckedIOException("the answer should be readable, but is not: " + e.getMessage(), e);
         }
+    }
+
+    /** Whether output was lost. A reader that closes its pipe early, as {@code head} does, has all that it wants. */
+    boolean hasLostOutput() {
+        return out.checkError() && !(out instanceof StandardOutput standard && standard.isPipeClosed());
+    }
+
+    /** Why {@code out} failed. */
+    String outputFailure() {
+        return out instanceof StandardOutput standard ? standard.failure() : "a write failed";
     }
 
     void flush() {

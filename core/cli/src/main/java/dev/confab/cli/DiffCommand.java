@@ -55,7 +55,7 @@ final class DiffCommand extends ClusterCommand {
     }
 
     private Comparison pastDifference(Confab confab, PastMoment moment) {
-        confab.awaitHistory(program().timeout());
+        awaitHistory(confab);
         ConfigMap map = confab.map(namespace);
         PastView before = at(map, moment);
         PastView after = to == null ? map.at(confab.head().revision()) : at(map, new PastMoment(to));

@@ -2,6 +2,7 @@ package dev.confab.cli;
 
 import dev.confab.history.Comparison;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.Passwords;
 import dev.confab.internal.text.SecretNames;
 import java.util.Collection;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.stream.Collectors;
 /** Comparisons as commands print them, secrets hidden. */
 final class Differences {
 
-    static final String HIDDEN = "<hidden>";
+    static final String HIDDEN = Passwords.HIDDEN;
 
     private Differences() {}
 
@@ -47,17 +48,27 @@ final class Differences {
                 : change(key, Optional.of(changed.before()), Optional.of(changed.after()));
     }
 
-    /** The value, unless its key is called like a secret. */
+    /** The value as text output shows it: without what looks like a password. */
     static String shown(String key, String value) {
+        return Passwords.shown(key, value);
+    }
+
+    /** The value as JSON output has it: whole, unless its key is called like a secret. */
+    static String inJson(String key, String value) {
         return SecretNames.isSecret(key) ? HIDDEN : value;
     }
 
     /** What became of a key, as one object. */
     static Map<String, Object> change(String key, Optional<String> before, Optional<String> after) {
         return Json.object(
-                "key", key,
-                "before", before.map(value -> shown(key, value)),
-                "after", after.map(value -> shown(key, value)));
+                "key",
+                key,
+                "before",
+                before.map(value -> inJson(key, value)),
+                "after",
+                after.map(value -> inJson(key, value)),
+                "hidden",
+                SecretNames.isSecret(key) ? true : null);
     }
 
     /** What became of a key, in words: {@code timeout: 300ms -> 500ms}. */

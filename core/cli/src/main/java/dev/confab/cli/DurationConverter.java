@@ -1,13 +1,15 @@
 package dev.confab.cli;
 
+import dev.confab.settings.ValueType;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads {@code 500ms}, {@code 30s}, {@code 1h30m} and {@code 7d}. */
+/** Reads a duration as settings do ({@code 1.5s}, {@code PT5M}), and also whole units in any order ({@code 30m1h}). */
 final class DurationConverter implements ITypeConverter<Duration> {
 
     private static final Pattern PART = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
@@ -27,11 +29,25 @@ final class DurationConverter implements ITypeConverter<Duration> {
         }
     }
 
-    /** @throws IllegalArgumentException if it is none */
+    /** @throws IllegalArgumentException if it is none, or negative */
     static Duration parse(String text) {
-        if (!text.matches("(" + PART.pattern() + ")+")) {
-            throw new IllegalArgumentException("a time must be written as 500ms, 30s, 1h30m or 7d, was " + text);
+        return find(text)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "a time must be written as 500ms, 1.5s, 30s, 1h30m or 7d, was " + text));
+    }
+
+    static Optional<Duration> find(String text) {
+        if (text.matches("(?:" + PART.pattern() + ")++")) {
+            return Optional.of(sum(text));
         }
+        try {
+            return Optional.of(ValueType.of(Duration.class).decode(text)).filter(time -> !time.isNegative());
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Duration sum(String text) {
         Duration sum = Duration.ZERO;
         for (Matcher part = PART.matcher(text); part.find(); ) {
             sum = sum.plus(

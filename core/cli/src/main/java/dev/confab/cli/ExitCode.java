@@ -5,7 +5,10 @@ final class ExitCode {
 
     static final int DONE = 0;
 
-    /** A rule, a limit, a condition or a person said no, or there is no such thing. Nothing was written. */
+    /**
+     * A schema, a limit, a condition or a person said no, or there is no such thing: nothing was written. Or the command was carried out,
+     * but its output was lost or a node rejects the value; the message says so.
+     */
     static final int REFUSED = 1;
 
     /** The command line or a value on it is not right. */

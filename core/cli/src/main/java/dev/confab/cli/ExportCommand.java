@@ -27,9 +27,27 @@ final class ExportCommand extends ClusterCommand {
             description = "For standard output: ${COMPLETION-CANDIDATES}; PROPERTIES by default.")
     private ConfigFormat format = ConfigFormat.PROPERTIES;
 
+    /** None, because an unknown namespace is an error here. */
+    @Override
+    List<String> namespaces() {
+        return List.of();
+    }
+
     @Override
     Report run(Confab confab) {
-        return export(confab.map(namespace)).with(RolloutNotices.of(confab, List.of(namespace)));
+        if (!isKnown(confab, namespace)) {
+            throw new RefusedException(unknown(namespace) + "; nothing was exported");
+        }
+        ConfigMap map = confab.map(namespace);
+        if (map.size() == 0) {
+            program().warn("all keys of " + namespace + " were removed, so the export is empty");
+        }
+        program().print(export(map).with(RolloutNotices.of(confab, List.of(namespace))));
+        Console console = program().console();
+        if (file == null && console.out().checkError()) { // a closed pipe too: a part of an export is no export
+            throw new RefusedException("the export is missing or cut off: " + console.outputFailure());
+        }
+        return Report.NOTHING;
     }
 
     private Report export(ConfigMap map) {

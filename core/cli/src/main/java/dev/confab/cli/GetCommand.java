@@ -4,6 +4,7 @@ import dev.confab.Confab;
 import dev.confab.ConfigMap;
 import dev.confab.history.Comparison;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.SecretNames;
 import dev.confab.model.VersionedValue;
 import dev.confab.rollout.RolloutStatus;
 import java.util.List;
@@ -49,7 +50,9 @@ final class GetCommand extends ClusterCommand {
         List<Map<String, Object>> all = confab.namespaces().stream()
                 .map(name -> {
                     int size = confab.map(name).size();
-                    table.row(name, size);
+                    if (size > 0) {
+                        table.row(name, size);
+                    }
                     return Json.object("namespace", name, "keys", size);
                 })
                 .toList();
@@ -58,10 +61,12 @@ final class GetCommand extends ClusterCommand {
 
     private static Report keys(ConfigMap map) {
         Table table = new Table("KEY", "VALUE");
-        Map<String, String> shown = new TreeMap<>(map.toMap());
-        shown.replaceAll(Differences::shown);
-        shown.forEach(table::row);
-        return Report.done(table.toString(), Json.object("namespace", map.name(), "values", shown));
+        Map<String, String> values = new TreeMap<>(map.toMap());
+        values.forEach((key, value) -> table.row(key, Differences.shown(key, value)));
+        values.replaceAll(Differences::inJson);
+        List<String> hidden =
+                values.keySet().stream().filter(SecretNames::isSecret).toList();
+        return Report.done(table.toString(), Json.object("namespace", map.name(), "values", values, "hidden", hidden));
     }
 
     private static Report value(ConfigMap map, String key) {

@@ -40,7 +40,7 @@ final class HistoryCommand extends ClusterCommand {
 
     @Override
     Report run(Confab confab) {
-        confab.awaitHistory(program().timeout());
+        awaitHistory(confab);
         HistoryRange range = HistoryRange.last(last);
         List<Map<String, Object>> commits = namespace == null
                 ? confab.audit(range).entries().stream().map(this::entry).toList()

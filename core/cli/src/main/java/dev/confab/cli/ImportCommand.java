@@ -3,13 +3,16 @@ package dev.confab.cli;
 import dev.confab.Confab;
 import dev.confab.ConfigMap;
 import dev.confab.DryRun;
+import dev.confab.ImportResult;
 import dev.confab.format.ConfigFile;
 import dev.confab.format.ConfigFormat;
 import dev.confab.format.FormatLimits;
 import dev.confab.model.ImportMode;
+import dev.confab.model.Outcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,36 +55,60 @@ final class ImportCommand extends ClusterCommand {
     @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
+    @Mixin
+    private WaitOption wait = new WaitOption();
+
     @Override
     Report run(Confab confab) {
         ImportMode mode = isReplacing ? ImportMode.REPLACE : ImportMode.MERGE;
         ConfigMap map = writeOptions.on(confab.map(namespace));
         Map<String, String> values = read();
-        DryRun dryRun = map.dryRunImport(values, mode);
-        RolloutNotices rollouts = RolloutNotices.of(confab, namespace, dryRun);
         if (isDryRun) {
-            return DryRunReport.of(dryRun, dryRun.differences().values()).with(rollouts);
+            DryRun dryRun = map.dryRunImport(values, mode);
+            return DryRunReport.of(dryRun, dryRun.differences().values())
+                    .with(RolloutNotices.of(confab, namespace, dryRun));
         }
-        dryRun.failure().ifPresent(failure -> {
-            throw failure;
-        });
-        approval.require(program(), dryRun.differences().values(), rollouts);
-        return Report.of(
-                confab, namespace, await(map.importValues(values, mode)).outcome());
+        Outcome outcome = approval.write(
+                confab,
+                program(),
+                () -> Plan.of(confab, namespace, map.dryRunImport(values, mode)),
+                revision -> revision == Approval.ANY_REVISION
+                        ? map.importValues(values, mode).thenApply(ImportResult::outcome)
+                        : map.importIfRevision(values, mode, revision));
+        return wait.report(confab, program(), Written.keys(namespace, values.keySet(), outcome));
     }
 
     /** What takes the place of all must not be empty: the file may have been cut off. */
     private Map<String, String> read() {
+        byte[] bytes = TextInput.bytes(file, program().console().in());
         Map<String, String> values = ConfigFile.parse(
-                file.toString(),
-                TextInput.bytes(file, program().console().in()),
-                format == null ? ConfigFormat.of(file) : format,
-                FormatLimits.DEFAULTS,
-                profiles.toArray(String[]::new));
+                file.toString(), bytes, format(), FormatLimits.DEFAULTS, profiles.toArray(String[]::new));
+        if (!profiles.isEmpty()) {
+            warnOfUnknownProfiles(ConfigFile.profiles(file.toString(), bytes, format(), FormatLimits.DEFAULTS));
+        }
         if (values.isEmpty()) {
             throw new RefusedException(
                     file + " has no key" + (profiles.isEmpty() ? "" : " for " + profiles) + "; nothing was written");
         }
         return values;
+    }
+
+    private ConfigFormat format() {
+        try {
+            return format == null ? ConfigFormat.of(file) : format;
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "the format of " + TextInput.name(file) + " is unknown: give --format properties, yaml or json", e);
+        }
+    }
+
+    private void warnOfUnknownProfiles(Set<String> known) {
+        for (String profile : profiles) {
+            if (!known.contains(profile)) {
+                program()
+                        .warn("no document of " + TextInput.name(file) + " is for the profile " + profile
+                                + (known.isEmpty() ? "" : "; it has " + String.join(", ", known)));
+            }
+        }
     }
 }

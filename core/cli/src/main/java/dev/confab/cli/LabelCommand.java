@@ -3,6 +3,7 @@ package dev.confab.cli;
 import dev.confab.Confab;
 import dev.confab.ConfigMap;
 import dev.confab.model.Outcome;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -34,10 +35,20 @@ final class LabelCommand extends ClusterCommand {
     @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
+    @Mixin
+    private WaitOption wait = new WaitOption();
+
     @Override
     Report run(Confab confab) {
         ConfigMap map = writeOptions.on(confab.map(namespace));
-        return label == null ? list(map) : Report.of(confab, namespace, await(change(confab, map, label)));
+        if (label != null) {
+            Outcome outcome = await(change(confab, map, label));
+            return wait.report(confab, program(), Written.in(List.of(namespace), outcome));
+        }
+        if (isRemoving || isMoving || revision != null) {
+            throw new IllegalArgumentException("--remove, --move and --revision need the name of a label");
+        }
+        return list(map);
     }
 
     private static Report list(ConfigMap map) {
@@ -51,7 +62,7 @@ final class LabelCommand extends ClusterCommand {
             return map.removeLabel(name);
         }
         if (revision != null) {
-            confab.awaitHistory(program().timeout());
+            awaitHistory(confab);
         }
         long marked = revision == null ? confab.head().revision() : revision;
         Long before = map.labels().get(name);

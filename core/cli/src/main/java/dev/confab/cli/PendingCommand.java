@@ -4,6 +4,7 @@ import dev.confab.Confab;
 import dev.confab.model.Pending;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -21,8 +22,8 @@ final class PendingCommand extends ClusterCommand {
     }
 
     private static Map<String, Object> row(Table table, Pending pending) {
-        List<String> changes = changes(pending);
-        table.row(pending.id(), pending.due(), pending.author(), pending.reason(), String.join(", ", changes));
+        String shown = String.join(", ", changes(pending, Differences::shown));
+        table.row(pending.id(), pending.due(), pending.author(), pending.reason(), shown);
         return Json.object(
                 "id", pending.id(),
                 "due", pending.due(),
@@ -30,16 +31,16 @@ final class PendingCommand extends ClusterCommand {
                 "author", pending.author(),
                 "node", pending.node(),
                 "reason", pending.reason(),
-                "changes", changes);
+                "changes", changes(pending, Differences::inJson));
     }
 
-    private static List<String> changes(Pending pending) {
+    private static List<String> changes(Pending pending, BinaryOperator<String> mask) {
         if (pending instanceof Pending.Scheduled scheduled) {
             return scheduled.changes();
         }
         Pending.Expiry expiry = (Pending.Expiry) pending;
         return List.of(expiry.beneath()
-                .map(value -> "back to " + Differences.shown(expiry.key(), value))
+                .map(value -> "back to " + mask.apply(expiry.key(), value))
                 .orElse("remove"));
     }
 }

@@ -1,7 +1,9 @@
 package dev.confab.cli;
 
 import dev.confab.Confab;
+import dev.confab.DryRun;
 import dev.confab.Transaction;
+import dev.confab.model.LimitExceededException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,10 +58,17 @@ final class PutCommand extends ClusterCommand {
     @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
+    @Mixin
+    private WaitOption wait = new WaitOption();
+
     @Override
     Report run(Confab confab) {
+        if (effectiveAt != null && wait.isGiven()) {
+            throw new IllegalArgumentException(
+                    "--wait cannot wait for a value that takes effect later; leave out --wait or --at");
+        }
         Transaction change = writeOptions.on(confab.transaction());
-        String text = TextInput.of(value, file, program().console().in());
+        String text = text(confab);
         if (expiresAfter == null) {
             change.put(namespace, key, text);
         } else {
@@ -69,7 +78,7 @@ final class PutCommand extends ClusterCommand {
             change.ifVersion(namespace, key, version);
         }
         if (effectiveAt == null) {
-            return Report.of(confab, namespace, await(change.commit()));
+            return wait.report(confab, program(), Written.keys(namespace, List.of(key), await(change.commit())));
         }
         List<String> aborted =
                 change.effectiveAt(PastMoment.instant(effectiveAt)).dryRun().abortedRollouts();
@@ -80,5 +89,26 @@ final class PutCommand extends ClusterCommand {
                         "when it takes effect, this aborts rollout " + String.join(", ", aborted)
                                 + " if that is still open\n",
                         Json.object("abortedRolloutsWhenDue", aborted));
+    }
+
+    private String text(Confab confab) {
+        if (value != null && file == null) {
+            return value;
+        }
+        if (value == null && file != null) {
+            return TextInput.value(file, program().console().in(), size -> requireSize(confab, size));
+        }
+        throw new IllegalArgumentException("a value must be given, or --file with the file that has it, not both;"
+                + " put -- before a value that looks like an option");
+    }
+
+    /** Each cluster has its own limits, and a dry run tells them. */
+    private void requireSize(Confab confab, int size) {
+        DryRun trial =
+                confab.transaction().put(namespace, key, " ".repeat(size)).dryRun();
+        if (trial.failure().orElse(null) instanceof LimitExceededException exceeded) {
+            throw new RefusedException(exceeded.limit() + " allows at most " + exceeded.max() + ", and the value of "
+                    + key + " has " + size + " bytes or more; make it smaller or split it");
+        }
     }
 }

@@ -1,6 +1,6 @@
 package dev.confab.cli;
 
-/** A person did not agree, or could not be asked; nothing was written. */
+/** The command cannot do what was asked, or a person did not agree; nothing was written. */
 final class RefusedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -1,8 +1,8 @@
 package dev.confab.cli;
 
 import dev.confab.Confab;
-import dev.confab.DryRun;
 import dev.confab.Transaction;
+import dev.confab.model.Outcome;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,12 +25,25 @@ final class RemoveCommand extends ClusterCommand {
     @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
+    @Mixin
+    private WaitOption wait = new WaitOption();
+
     @Override
     Report run(Confab confab) {
+        if (keys.size() == 1) {
+            approval.waive();
+        }
+        Outcome outcome = approval.write(
+                confab,
+                program(),
+                () -> Plan.of(confab, namespace, change(confab).dryRun()),
+                revision -> change(confab).ifRevision(namespace, revision).commit());
+        return wait.report(confab, program(), Written.keys(namespace, keys, outcome));
+    }
+
+    private Transaction change(Confab confab) {
         Transaction change = writeOptions.on(confab.transaction()).onlyIfChanged();
         keys.forEach(key -> change.remove(namespace, key));
-        DryRun dryRun = change.dryRun();
-        approval.require(program(), dryRun.differences().values(), RolloutNotices.of(confab, namespace, dryRun));
-        return Report.of(confab, namespace, await(change.commit()));
+        return change;
     }
 }

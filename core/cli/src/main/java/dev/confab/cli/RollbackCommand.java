@@ -3,7 +3,8 @@ package dev.confab.cli;
 import dev.confab.Confab;
 import dev.confab.DryRun;
 import dev.confab.Rollback;
-import dev.confab.RollbackPreview;
+import dev.confab.model.Outcome;
+import java.util.Collection;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,9 +37,29 @@ final class RollbackCommand extends ClusterCommand {
     @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
+    @Mixin
+    private WaitOption wait = new WaitOption();
+
     @Override
     Report run(Confab confab) {
-        confab.awaitHistory(program().timeout());
+        awaitHistory(confab);
+        Rollback rollback = rollback(confab);
+        if (isPreview) {
+            DryRun dryRun = rollback.dryRun();
+            return DryRunReport.of(dryRun, rollback.preview().differences())
+                    .with(RolloutNotices.of(confab, namespace, dryRun));
+        }
+        Outcome outcome = approval.write(
+                confab,
+                program(),
+                () -> Plan.of(confab, namespace, rollback.ifRevision(Approval.ANY_REVISION)),
+                revision -> rollback.ifRevision(revision).commit());
+        Collection<String> named =
+                keys.isEmpty() ? confab.map(namespace).toMap().keySet() : keys;
+        return wait.report(confab, program(), Written.keys(namespace, named, outcome));
+    }
+
+    private Rollback rollback(Confab confab) {
         Rollback rollback = writeOptions.on(confab.rollback());
         if (keys.isEmpty()) {
             rollback.namespace(namespace);
@@ -48,15 +69,9 @@ final class RollbackCommand extends ClusterCommand {
         if (isWithRules) {
             rollback.withRules();
         }
-        new PastMoment(moment).choose(rollback::to, rollback::to, rollback::to);
-        RollbackPreview preview = rollback.preview();
-        DryRun dryRun = rollback.dryRun();
-        RolloutNotices rollouts = RolloutNotices.of(confab, namespace, dryRun);
-        if (isPreview) {
-            return DryRunReport.of(dryRun, preview.differences()).with(rollouts);
-        }
-        approval.require(program(), preview.differences(), rollouts);
-        return Report.of(
-                confab, namespace, await(rollback.ifRevision(preview.revision()).commit()));
+        return new PastMoment(moment).choose(rollback::to, rollback::to, label -> {
+            Long revision = confab.map(namespace).labels().get(label); // now: it may be moved while the question waits
+            return revision == null ? rollback.to(label) : rollback.to(revision);
+        });
     }
 }

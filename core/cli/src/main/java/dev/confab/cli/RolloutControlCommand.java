@@ -22,6 +22,9 @@ abstract class RolloutControlCommand extends ClusterCommand {
     @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
+    @Mixin
+    private WaitOption wait = new WaitOption();
+
     RolloutControlCommand(Function<RolloutControl, CompletableFuture<Outcome>> action) {
         this.action = action;
     }
@@ -31,9 +34,9 @@ abstract class RolloutControlCommand extends ClusterCommand {
         RolloutControl rollout = confab.rollout(id).as(writeOptions.author()).because(writeOptions.reason());
         Outcome outcome = await(action.apply(rollout));
         RolloutStatus status = rollout.status();
-        Report written = Report.of(confab, status.namespaces(), outcome);
+        Report written = wait.report(confab, program(), Written.in(status.namespaces(), outcome));
         String text = written.text() + Escapes.line(status.toString()) + "\n";
-        return new Report(ExitCode.DONE, text, written.complaint(), written.json());
+        return new Report(written.exitCode(), text, written.complaint(), written.json());
     }
 
     @Command(name = "pause", description = "Holds a rollout at its step.")

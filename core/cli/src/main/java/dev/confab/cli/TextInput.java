@@ -1,5 +1,8 @@
 package dev.confab.cli;
 
+import dev.confab.format.FormatLimits;
+import dev.confab.model.Limit;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,43 +11,76 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what a command line does not hold itself: a file, or standard input. */
+/** Reads a file or standard input, and stops soon after the limit for what it holds. */
 final class TextInput {
 
     private static final Path STANDARD_INPUT = Path.of("-");
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    /** A byte order mark and a line break are not part of a value. */
+    private static final int DROPPED_BYTES_MAX = 5;
 
     private TextInput() {}
 
     /**
-     * Returns the value, or the text of that file without a line break at its end.
+     * Returns the text of a value, without a byte order mark and without one line break at its end.
      *
-     * @throws IllegalArgumentException if both are given or none, or the file is not UTF-8
+     * @param requireSize is told the least size in bytes as a large value is read, and throws if the cluster allows no such value
+     * @throws IllegalArgumentException if the file is not UTF-8
      */
-    static String of(@Nullable String value, @Nullable Path file, InputStream in) {
-        if ((value == null) == (file == null)) {
-            throw new IllegalArgumentException("a value must be given, or --file with the file that has it, not both");
-        }
-        return value != null ? value : withoutLineBreak(decode(bytes(file, in), file));
+    static String value(Path file, InputStream in, IntConsumer requireSize) {
+        int sizeMax = Math.toIntExact(Limit.VALUE_BYTES.byDefault()) + DROPPED_BYTES_MAX;
+        String text = decode(read(file, in, sizeMax, size -> requireSize.accept(size - DROPPED_BYTES_MAX)), file);
+        return withoutLineBreak(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
     }
 
+    /**
+     * Returns the bytes of a configuration file; standard input for null or {@code -}.
+     *
+     * @throws RefusedException if it has more than {@link FormatLimits#fileBytesMax}
+     */
     static byte[] bytes(@Nullable Path file, InputStream in) {
-        try {
-            return file == null || file.equals(STANDARD_INPUT) ? in.readAllBytes() : Files.readAllBytes(file);
+        Path source = file == null ? STANDARD_INPUT : file;
+        int sizeMax = FormatLimits.DEFAULTS.fileBytesMax();
+        return read(source, in, sizeMax, size -> {
+            throw new RefusedException(name(source) + ": expected at most " + sizeMax
+                    + " bytes (fileBytesMax), found more; make it smaller or split it");
+        });
+    }
+
+    static String name(Path file) {
+        return file.equals(STANDARD_INPUT) ? "standard input" : file.toString();
+    }
+
+    /** Beyond {@code sizeMax} it asks before each further piece, which doubles the size. */
+    private static byte[] read(Path file, InputStream in, int sizeMax, IntConsumer requireSize) {
+        try (InputStream opened = file.equals(STANDARD_INPUT) ? null : Files.newInputStream(file)) {
+            InputStream source = opened == null ? in : opened;
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            for (int wanted = sizeMax + 1; ; wanted *= 2) {
+                bytes.writeBytes(source.readNBytes(wanted - bytes.size()));
+                if (bytes.size() < wanted) {
+                    return bytes.toByteArray();
+                }
+                requireSize.accept(wanted);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("file must be readable, was " + file + " (" + e + ")", e);
         }
     }
 
-    private static String decode(byte[] bytes, @Nullable Path file) {
+    private static String decode(byte[] bytes, Path file) {
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("a value must be UTF-8 text, " + file + " is not", e);
+            throw new IllegalArgumentException(
+                    "a value must be UTF-8 text, " + name(file) + " is not; save it as UTF-8", e);
         }
     }
 

@@ -2,20 +2,33 @@ package dev.confab.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.cli.ShopCluster.Ended;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The jar as it is used: in a process of its own, without flags and without anything beside it. */
 class CliJarIT {
 
     @RegisterExtension
     static final ShopCluster shop = new ShopCluster();
+
+    private static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    private static final String JAR = System.getProperty("confab.cli.jar", "");
+
+    @TempDir
+    Path home;
 
     @Test
     void shouldPrintAValueInAnyScriptAndNothingElse() throws Exception {
@@ -35,6 +48,7 @@ class CliJarIT {
 
     @Test
     void shouldReadEveryFormat() throws Exception {
+        shop.map("jar/two").put("a.b", "0").join();
         for (String[] file :
                 new String[][] {{"yaml", "a: {b: 1}"}, {"json", "{\"a\": {\"b\": 2}}"}, {"properties", "a.b=3"}}) {
             // when
@@ -54,6 +68,7 @@ class CliJarIT {
     @Test
     void shouldEndQuietlyIfNobodyReadsOn() throws Exception {
         // given
+        shop.map("jar/three").put("a", "0").join();
         Process watch = start("watch", "jar/three");
 
         // when
@@ -70,21 +85,101 @@ class CliJarIT {
         assertThat(exitCode(watch)).isZero();
     }
 
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldStoreWhatWasTypedInThePosixLocale() throws Exception {
+        // given
+        Files.writeString(home.resolve("oncall"), "another-key");
+
+        // when
+        Ended ended = shell(
+                "export LC_ALL=POSIX; confab put jar/typed --because=-hotfix @oncall '@@Gr\u00fc\u00dfe ${user.home}'");
+        Ended latin = shell("confab put jar/typed latin \"$(printf 'Gr\\374n')\"");
+
+        // then
+        assertThat(ended.exitCode()).as(ended.err()).isZero();
+        assertThat(latin.exitCode()).isEqualTo(2);
+        assertThat(latin.err()).contains("argument 4 cannot be decoded");
+        shop.node().sync().join();
+        assertThat(shop.map("jar/typed").toMap()).isEqualTo(Map.of("@oncall", "@@Gr\u00fc\u00dfe ${user.home}"));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldFailIfItsOutputIsLost() throws Exception {
+        // given
+        shop.map("jar/full").put("a", "1").join();
+
+        // when
+        Ended full = shell("confab get jar/full a > /dev/full");
+        Process export = start("export", "jar/full");
+        export.getInputStream().close();
+
+        // then
+        assertThat(full.exitCode()).isEqualTo(1);
+        assertThat(full.err()).contains("output is missing or cut off").hasLineCount(1);
+        assertThat(exitCode(export)).isEqualTo(1);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldNameTheLimitOfAnEndlessInput() throws Exception {
+        Ended put = shell("confab put jar/large a --file - < /dev/zero");
+        Ended imported = shell("confab import jar/large /dev/zero --format yaml");
+
+        assertThat(put.exitCode()).isEqualTo(1);
+        assertThat(put.err()).contains("VALUE_BYTES allows at most 1048576");
+        assertThat(imported.exitCode()).isEqualTo(1);
+        assertThat(imported.err()).contains("at most 8388608 bytes (fileBytesMax)");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldReplaceAFileWholeOrNotAtAll() throws Exception {
+        // given
+        shop.map("jar/file").put("a", "x".repeat(200_000)).join();
+        Path file = Files.writeString(home.resolve("good.properties"), "a=good");
+
+        // when
+        Ended ended = shell("ulimit -f 100; confab export jar/file good.properties");
+
+        // then
+        assertThat(ended.exitCode()).isEqualTo(1);
+        assertThat(ended.err()).contains("good.properties");
+        assertThat(file).hasContent("a=good");
+        assertThat(home.resolve("good.properties.tmp")).doesNotExist();
+    }
+
+    /** Runs a line in a shell. The line is in a file, so that the locale of this JVM cannot change it. */
+    private Ended shell(String line) throws Exception {
+        Files.writeString(
+                home.resolve("line.sh"),
+                "confab() { \"$JAVA\" -Xmx64m -XX:TieredStopAtLevel=1 -jar \"$JAR\" \"$@\"; }\n" + line + "\n");
+        ProcessBuilder builder = process(List.of("sh", "line.sh")).directory(home.toFile());
+        builder.environment().putAll(Map.of("JAVA", JAVA, "JAR", JAR));
+        Process process = builder.redirectOutput(home.resolve("out").toFile())
+                .redirectError(home.resolve("err").toFile())
+                .start();
+        return new Ended(
+                exitCode(process), Files.readString(home.resolve("out")), Files.readString(home.resolve("err")));
+    }
+
     private static int exitCode(Process process) throws InterruptedException {
         assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
         return process.exitValue();
     }
 
     private static Process start(String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-jar",
-                System.getProperty("confab.cli.jar")));
+        List<String> command = new ArrayList<>(List.of(JAVA, "-jar", JAR));
         command.addAll(List.of(arguments));
+        return process(command).start();
+    }
+
+    private static ProcessBuilder process(List<String> command) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().remove("JAVA_TOOL_OPTIONS");
         builder.environment().remove("JDK_JAVA_OPTIONS");
         builder.environment().putAll(shop.environment());
-        return builder.start();
+        return builder;
     }
 }

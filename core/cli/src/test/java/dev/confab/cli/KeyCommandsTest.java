@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.ConfigMap;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.history.HistoryRange;
+import dev.confab.model.ImportMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -71,7 +74,47 @@ final class KeyCommandsTest {
 
     @Test
     void shouldSayThatAKeyIsMissing() {
-        assertThat(shop.run("get", "get/none", "a")).isEqualTo(new Ended(1, "", "get/none has no key a\n"));
+        shop.map("get/other").put("b", "1").join();
+
+        assertThat(shop.run("get", "get/other", "a")).isEqualTo(new Ended(1, "", "get/other has no key a\n"));
+    }
+
+    @Test
+    void shouldMaskPasswordsInTextAndKeepThemInJson() {
+        // given
+        ConfigMap map = shop.map("get/masked");
+        String url = "mongodb://app:hunter2@db/orders";
+        map.importValues(Map.of("db.url", url, "db.pwd", "hunter3", "db.password", "hunter4"), ImportMode.MERGE)
+                .join();
+        map.put("db.url", url + "?a=1", Duration.ofHours(1)).join();
+
+        // then
+        assertThat(shop.run("get", "get/masked").out())
+                .contains("mongodb://app:<hidden>@db")
+                .doesNotContain("hunter");
+        assertThat(shop.run("history", "get/masked").out()).contains("db.pwd").doesNotContain("hunter");
+        assertThat(shop.run("pending").out()).contains("back to mongodb").doesNotContain("hunter");
+        assertThat(shop.run("pending", "--json").out()).contains("back to " + url);
+        assertThat(shop.run("get", "get/masked", "--json").out())
+                .contains(url, "hunter3", "\"db.password\":\"<hidden>\"", "\"hidden\":[\"db.password\"]");
+        assertThat(shop.run("history", "get/masked", "--json").out())
+                .contains(url, "hunter3", "{\"key\":\"db.password\",\"after\":\"<hidden>\",\"hidden\":true}");
+    }
+
+    @Test
+    void shouldLeaveAnEmptiedNamespaceOutOfTheTableOnly() {
+        shop.map("get/emptied").put("a", "1").join();
+        shop.map("get/emptied").remove("a").join();
+
+        assertThat(shop.run("get").out()).doesNotContain("get/emptied");
+        assertThat(shop.run("get", "--json").out()).contains("{\"namespace\":\"get/emptied\",\"keys\":0}");
+    }
+
+    @Test
+    void shouldDropTheByteOrderMarkOfAValueFile() {
+        shop.pipe("\uFEFF300ms\r\n", "put", "put/windows", "timeout", "--file", "-");
+
+        assertThat(shop.map("put/windows").get("timeout")).contains("300ms");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.confab.schema.ValueKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -64,6 +65,7 @@ final class NamespaceCommandsTest {
     @Test
     void shouldSayWhereAFileIsWrong() throws IOException {
         // given
+        shop.map("import/bad").put("a", "1").join();
         String file = Files.writeString(home.resolve("bad.json"), "{\"a\": }").toString();
 
         // when
@@ -94,8 +96,8 @@ final class NamespaceCommandsTest {
         assertThat(tried.out()).startsWith("{\"accepted\":false,").contains("\"refusal\":\"1 rule is broken");
         assertThat(ended.exitCode()).isEqualTo(1);
         assertThat(ended.err())
-                .startsWith("1 rule is broken, nothing was written")
-                .contains("limit");
+                .contains("1 rule is broken, nothing was written", "limit")
+                .doesNotContain("[y/N]");
         assertThat(shop.map("import/rules").toMap()).isEmpty();
     }
 
@@ -117,6 +119,57 @@ final class NamespaceCommandsTest {
         assertThat(shop.map("export/to").toMap()).isEqualTo(map.toMap());
         assertThat(file.out()).startsWith("2 keys are in ");
         assertThat(home.resolve("out.properties")).hasContent("db.password=hunter2\nservers[0]=a");
+    }
+
+    @Test
+    void shouldKeepTheLastExportIfTheNamespaceIsUnknown() throws IOException {
+        Path file = Files.writeString(home.resolve("good.yml"), "a: 1");
+
+        Ended ended = shop.run("export", "export/mistyped", file.toString());
+
+        assertThat(ended.exitCode()).isEqualTo(1);
+        assertThat(ended.err()).contains("export/mistyped is unknown").hasLineCount(1);
+        assertThat(file).hasContent("a: 1");
+    }
+
+    @Test
+    void shouldWarnOfAnUnknownNamespaceAndKeepTheExitCode() {
+        shop.map("warn/known").put("a", "1").join();
+
+        for (String line : List.of(
+                "get warn/unknown --json",
+                "diff warn/known --with warn/unknown",
+                "remove warn/unknown a",
+                "put warn/unknown a 1")) {
+            Ended ended = shop.run(line.split(" ", -1));
+
+            assertThat(ended.exitCode()).as(line).isZero();
+            assertThat(ended.err())
+                    .as(line)
+                    .startsWith("warning: the namespace warn/unknown is unknown")
+                    .hasLineCount(1);
+        }
+    }
+
+    @Test
+    void shouldWarnOfAProfileThatTheFileDoesNotName() {
+        // given
+        shop.map("warn/profile").put("a", "1").join();
+        String file = """
+                a: 1
+                spring.profiles.group.live: prod
+                ---
+                spring.config.activate.on-profile: prod & !eu
+                a: 2
+                """;
+
+        // when
+        Ended ended = shop.pipe(file, "import", "warn/profile", "-", "--format=yaml", "--profile=live,eu,prdo");
+
+        // then
+        assertThat(ended.exitCode()).isZero();
+        assertThat(ended.err())
+                .isEqualTo("warning: no document of standard input is for the profile prdo; it has eu, live, prod\n");
     }
 
     @Test

@@ -50,7 +50,7 @@ final class SecureClusterTest {
             Ended turnedAway = ShopCluster.run("", false, plain, "put", "a", "b", "2", "--timeout", "1s");
 
             // then
-            assertThat(put.err()).isEmpty();
+            assertThat(put.err()).contains("the namespace a is unknown").hasLineCount(1);
             assertThat(put.exitCode()).isZero();
             assertThat(turnedAway.exitCode()).isEqualTo(3);
             assertThat(turnedAway.err()).hasLineCount(1);

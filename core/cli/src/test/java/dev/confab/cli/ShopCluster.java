@@ -6,6 +6,7 @@ import dev.confab.ConfigMap;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -126,11 +127,29 @@ final class ShopCluster implements BeforeAllCallback {
         return run(piped, false, environment(), arguments);
     }
 
+    /** Runs a command on a terminal, and answers its question with yes after that has happened. */
+    Ended agreeAfter(Runnable meanwhile, String... arguments) {
+        InputStream answer = new ByteArrayInputStream("y\n".getBytes(StandardCharsets.UTF_8)) {
+            @Override
+            public synchronized int read(byte[] bytes, int offset, int length) {
+                if (pos == 0) {
+                    meanwhile.run();
+                }
+                return super.read(bytes, offset, length);
+            }
+        };
+        return run(answer, true, environment(), arguments);
+    }
+
     static Ended run(String in, boolean isTerminal, Map<String, String> environment, String... arguments) {
+        return run(new ByteArrayInputStream(in.getBytes(StandardCharsets.UTF_8)), isTerminal, environment, arguments);
+    }
+
+    private static Ended run(InputStream in, boolean isTerminal, Map<String, String> environment, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Console console = new Console(
-                new ByteArrayInputStream(in.getBytes(StandardCharsets.UTF_8)),
+                in,
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 isTerminal);

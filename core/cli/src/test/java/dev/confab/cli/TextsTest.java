@@ -46,7 +46,10 @@ class TextsTest {
     void shouldReadTimes() {
         assertThat(DurationConverter.parse("1h30m")).isEqualTo(Duration.ofMinutes(90));
         assertThat(DurationConverter.parse("500ms")).isEqualTo(Duration.ofMillis(500));
-        for (String wrong : List.of("", "5", "5 m", "m5", "1w")) {
+        assertThat(DurationConverter.parse("1.5s")).isEqualTo(Duration.ofMillis(1500));
+        assertThat(DurationConverter.parse("PT5M")).isEqualTo(DurationConverter.parse("5 m"));
+        assertThat(DurationConverter.parse("30m1h1h")).isEqualTo(Duration.ofMinutes(150));
+        for (String wrong : List.of("", "5", "-5m", "m5", "1w")) {
             assertThatThrownBy(() -> DurationConverter.parse(wrong)).hasMessageContaining("30s");
         }
     }

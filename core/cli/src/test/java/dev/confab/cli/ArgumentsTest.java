@@ -1,0 +1,87 @@
+package dev.confab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.confab.cli.ShopCluster.Ended;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An argument arrives as it was typed, or is refused with the remedy. */
+final class ArgumentsTest {
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "put ns key -headless                   | no option -headless, and before a value that begins so must be --",
+                "put ns key -h                          | put -- before it",
+                "get ns --help                          | put -- before it",
+                "remove ns a b -h                       | put -- before it",
+                "remove ns a -yhost                     | must be --",
+                "import ns a.yml --because --dry-run    | write --because=--dry-run",
+                "put ns key 1 --wait=soon               | a time must be written as",
+                "put ns key 1 --wait 2d                 | at most 1d",
+            })
+    void shouldRefuseWhatLooksLikeAnOption(String line, String remedy) {
+        Ended ended = run(line);
+
+        assertThat(ended.exitCode()).isEqualTo(2);
+        assertThat(ended.out()).isEmpty();
+        assertThat(ended.err()).contains(remedy).hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-h", "put -h", "put ns key value --help", "rollout start --help", "history -n5 -h"})
+    void shouldPrintHelpIfItCannotBeAValue(String line) {
+        Ended ended = run(line);
+
+        assertThat(ended.exitCode()).isZero();
+        assertThat(ended.out()).startsWith("Usage: confab");
+    }
+
+    @Test
+    void shouldRepairWhatThePosixLocaleDamaged() {
+        for (int seed = 0; seed < 500; seed++) {
+            // given
+            Random random = new Random(seed);
+            String[] typed = {"put", text(random), text(random), text(random)};
+            String[] decoded = new String[typed.length];
+            for (int i = 0; i < typed.length; i++) {
+                decoded[i] = new String(typed[i].getBytes(StandardCharsets.UTF_8), StandardCharsets.US_ASCII);
+            }
+            byte[] line = ("java\0-jar\0c.jar\0" + String.join("\0", typed) + "\0").getBytes(StandardCharsets.UTF_8);
+
+            // then
+            assertThat(ProcessArguments.repair(decoded, line))
+                    .as("seed %d", seed)
+                    .isEqualTo(typed);
+        }
+    }
+
+    @Test
+    void shouldRefuseWhatCannotBeRepaired() {
+        for (String line : List.of("", "java\0@arguments\0", "java\0put\0Gr\u00fcn\0")) {
+            assertThatThrownBy(() -> ProcessArguments.repair(
+                            new String[] {"put", "Gr\uFFFDn"}, line.getBytes(StandardCharsets.ISO_8859_1)))
+                    .hasMessageContainingAll("argument 2", "LC_ALL", "--file");
+        }
+    }
+
+    private static String text(Random random) {
+        int[] letters = "a @-\n\u00fc\u20ac\uFFFD\uD83D\uDE00".codePoints().toArray();
+        StringBuilder text = new StringBuilder();
+        random.ints(random.nextInt(5), 0, letters.length).forEach(index -> text.appendCodePoint(letters[index]));
+        return text.toString();
+    }
+
+    private static Ended run(String line) {
+        return ShopCluster.run("", false, Map.of("HOME", "/nowhere"), line.split(" ", -1));
+    }
+}

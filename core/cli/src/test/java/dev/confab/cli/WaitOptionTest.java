@@ -1,0 +1,98 @@
+package dev.confab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.ConfigMap;
+import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.rollout.Adoption;
+import dev.confab.rollout.PendingRestarts;
+import dev.confab.settings.Setting;
+import dev.confab.watch.Subscription;
+import dev.confab.watch.Watch;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** With {@code --wait} the writer learns what the applications made of a value. */
+@Tag("cluster")
+final class WaitOptionTest {
+
+    @RegisterExtension
+    static final ShopCluster shop = new ShopCluster();
+
+    @Test
+    void shouldEndOnceAllNodesHaveTheValue() {
+        Setting<Integer> limit = shop.map("wait/good").setting("limit", Integer.class, 1);
+
+        Ended ended = shop.run("put", "--wait", "wait/good", "limit", "5");
+
+        assertThat(ended.exitCode()).isZero();
+        assertThat(ended.out()).matches("committed as revision \\d+\napplied by 3 of 3 nodes\n");
+        assertThat(limit.get()).isEqualTo(5);
+    }
+
+    @Test
+    void shouldNameTheNodeThatRejectsAValueAlsoIfTheImportIsRepeated() {
+        // given
+        ConfigMap map = shop.map("wait/bad");
+        map.put("limit", "5").join();
+        Setting<Integer> limit = map.setting("limit", Integer.class, 1);
+
+        // when
+        Ended first = shop.pipe("limit=many", "import", "wait/bad", "-", "--format=properties", "--wait", "20s");
+        map.put("other", "1").join();
+        Ended again = shop.pipe("limit=many", "import", "wait/bad", "-", "--format=properties", "--wait", "--json");
+        Ended other = shop.run("remove", "wait/bad", "other", "--wait");
+
+        // then
+        assertThat(first.exitCode()).isEqualTo(1);
+        assertThat(first.out()).contains("committed as revision").endsWith("applied by 2 of 3 nodes\n");
+        assertThat(first.err()).startsWith("orders-1 rejects it: limit").contains("stored all the same");
+        assertThat(again.exitCode()).isEqualTo(1);
+        assertThat(again.out())
+                .contains(
+                        "\"outcome\":\"unchanged\"",
+                        "\"applied\":[\"orders-2\",\"orders-3\"],\"rejecting\":{\"orders-1\":");
+        assertThat(other.exitCode()).isZero();
+        assertThat(limit.get()).isEqualTo(5);
+        map.remove("limit").join();
+    }
+
+    @Test
+    void shouldNotEndWithZeroWhileANodeHasNotAppliedIt() {
+        CompletableFuture<Boolean> release = new CompletableFuture<>();
+        Subscription stuck = shop.map("wait/slow").listen(Watch.namespace(), event -> release.join());
+        try {
+            Ended ended = shop.run("put", "wait/slow", "a", "1", "--wait=0.5s");
+
+            assertThat(ended.exitCode()).isEqualTo(3);
+            assertThat(ended.err()).contains("orders-1", "the change is stored");
+        } finally {
+            release.complete(true);
+            stuck.close();
+        }
+    }
+
+    @Test
+    void shouldRefuseToWaitForALaterValueBeforeItWrites() {
+        Ended ended = shop.run("put", "wait/later", "a", "1", "--at", "2020-01-01T00:00:00Z", "--wait");
+
+        assertThat(ended.exitCode()).isEqualTo(2);
+        assertThat(shop.node().namespaces()).doesNotContain("wait/later");
+    }
+
+    @Test
+    void shouldNameANodeThatNeedsARestartAndEndWithZero() {
+        Adoption all = new Adoption(7, true, List.of("orders-1"), new TreeMap<>(), List.of(), List.of());
+        PendingRestarts.Key url = new PendingRestarts.Key("orders-1", "prod", "db.url", "dataSource");
+
+        Report report = AdoptionReport.of(List.of(all), List.of(url)).after(Report.NOTHING);
+
+        assertThat(report.exitCode()).isZero();
+        assertThat(report.complaint())
+                .isEqualTo("orders-1 needs a restart: its bean dataSource takes db.url only at the start\n");
+    }
+}
