@@ -35,6 +35,7 @@ import dev.confab.rollout.HealthCheck;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.rollout.RolloutStatus;
 import dev.confab.rollout.Usage;
+import dev.confab.runtime.ClusterReport;
 import dev.confab.runtime.Connection;
 import dev.confab.runtime.ConnectionListener;
 import dev.confab.runtime.PeerListener;
@@ -294,6 +295,14 @@ public final class Confab implements AutoCloseable {
      */
     public CompletableFuture<PendingRestarts> pendingRestarts() {
         return node.calls().answer(() -> node.surveys().pendingRestarts());
+    }
+
+    /**
+     * Asks all nodes who votes and what is wrong with them: the {@linkplain Status#problem problem} and the rejected values of each. Needs
+     * no leader. Nodes that do not answer delay the result by a few seconds and are named in it.
+     */
+    public CompletableFuture<ClusterReport> inspect() {
+        return node.calls().answer(() -> node.surveys().inspect());
     }
 
     /**

@@ -105,7 +105,7 @@ public record Status(
                 node.rejections(),
                 node.reads().settings().rejected(),
                 node.reads().settings().rejections(),
-                node.failure().or(node.nodeHealth()::clusterProblem),
+                node.problem(),
                 node.cluster().rules());
     }
 }

@@ -3,18 +3,18 @@ package dev.confab.cli;
 import dev.confab.Confab;
 import dev.confab.PeerStatus;
 import dev.confab.Status;
-import dev.confab.internal.text.Escapes;
+import dev.confab.rollout.PendingRestarts;
+import dev.confab.runtime.ClusterReport;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
-        description = "Shows who leads, who votes, and how far each node is. Ends with 3 if nobody leads.",
-        footer = {"", "Example:", "  confab status"})
+        description =
+                "Shows who leads, who votes, how far each node is, and what is wrong. Ends with 3 if nobody leads.",
+        footer = {"", "Example:", "  confab status --check"})
 final class StatusCommand extends ClusterCommand {
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
@@ -26,37 +26,50 @@ final class StatusCommand extends ClusterCommand {
             description = "How long to wait for word from all nodes; 1s by default, hundreds of them take longer.")
     private Duration wait = Duration.ofSeconds(1);
 
+    @Option(names = "--check", description = "End with 1 if there is a problem, for monitoring and pipelines.")
+    private boolean isChecking;
+
     @Override
     Report run(Confab confab) {
         awaitWord(confab);
+        ClusterReport cluster = await(confab.inspect());
+        PendingRestarts restarts = await(confab.pendingRestarts());
         Status status = confab.status();
-        List<PeerStatus> nodes = applications(confab);
-        Table table = new Table("NODE", "ROLE", "STATE", "REVISION", "BEHIND", "HEARD", "ADDRESS");
-        nodes.forEach(node -> table.row(
-                node.node(),
-                role(node),
-                state(node),
-                node.head().map(head -> String.valueOf(head.revision())).orElse("?"),
-                node.lag().isPresent() ? node.lag().getAsLong() : "?",
-                node.lastHeard().map(StatusCommand::ago).orElse("not yet"),
-                node.address()));
-        List<String> silent = SilentSeeds.of(program().seeds(), nodes);
-        silent.forEach(seed -> table.row("?", "seed", "silent", "?", "?", "never", seed));
-        String leader = status.leader().map(name -> "led by " + name).orElse("led by nobody");
-        String problem = status.problem()
-                .map(text -> "problem: " + Escapes.line(text) + "\n")
-                .orElse("");
+        Findings findings = new Findings(status, cluster, restarts);
+        List<PeerStatus> peers = applications(confab);
+        List<NodeRow> nodes = NodeRow.of(peers, cluster.voters());
+        List<String> silent = SilentSeeds.of(program().seeds(), peers);
+        Map<String, Object> json = Json.object(
+                "revision", status.head().revision(),
+                "leader", status.leader(),
+                "rules", status.rules(),
+                "problem", status.problem(),
+                "nodes", nodes.stream().map(node -> node.json(findings)).toList(),
+                "silentSeeds", silent);
+        json.putAll(findings.json());
+        String leader = status.leader().orElse("nobody");
         return new Report(
-                status.leader().isPresent() ? ExitCode.DONE : ExitCode.NO_QUORUM,
-                "revision " + status.head().revision() + ", " + leader + "\n" + problem + "\n" + table,
+                exitCode(findings),
+                "revision " + status.head().revision() + ", led by " + leader + "\n" + findings.text() + "\n"
+                        + table(nodes, silent),
                 "",
-                Json.object(
-                        "revision", status.head().revision(),
-                        "leader", status.leader(),
-                        "rules", status.rules(),
-                        "problem", status.problem(),
-                        "nodes", nodes.stream().map(StatusCommand::json).toList(),
-                        "silentSeeds", silent));
+                json);
+    }
+
+    private int exitCode(Findings findings) {
+        if (findings.own().leader().isEmpty()) {
+            return ExitCode.NO_QUORUM;
+        }
+        return isChecking && !findings.problems().isEmpty() ? ExitCode.REFUSED : ExitCode.DONE;
+    }
+
+    private static Table table(List<NodeRow> nodes, List<String> silentSeeds) {
+        Table table = new Table("NODE", "ROLE", "STATE", "REVISION", "BEHIND", "HEARD", "ADDRESS");
+        nodes.forEach(node -> node.addTo(table));
+        silentSeeds.stream()
+                .filter(seed -> nodes.stream().noneMatch(node -> node.address().equals(seed)))
+                .forEach(seed -> table.row("?", "seed", "silent", "?", "?", "never", seed));
+        return table;
     }
 
     /** Those who live tell a newcomer how far they are within a second, as a rule. */
@@ -81,34 +94,5 @@ final class StatusCommand extends ClusterCommand {
         return confab.peers().stream()
                 .filter(node -> !Connection.LABEL_VALUE.equals(node.labels().get(Connection.LABEL)))
                 .toList();
-    }
-
-    private static String role(PeerStatus node) {
-        return switch (node.role()) {
-            case LEADER -> "leader";
-            case VOTER -> "voter";
-            case PLAIN -> "follower";
-        };
-    }
-
-    private static String state(PeerStatus node) {
-        return node.state().name().toLowerCase(Locale.ROOT);
-    }
-
-    private static String ago(Duration age) {
-        return age.toSeconds() + " s ago";
-    }
-
-    private static Map<String, Object> json(PeerStatus node) {
-        OptionalLong lag = node.lag();
-        return Json.object(
-                "node", node.node(),
-                "role", role(node),
-                "state", state(node),
-                "revision", node.head().map(head -> head.revision()),
-                "behind", lag.isPresent() ? lag.getAsLong() : null,
-                "heardMillisAgo", node.lastHeard().map(Duration::toMillis),
-                "address", node.address(),
-                "labels", node.labels());
     }
 }

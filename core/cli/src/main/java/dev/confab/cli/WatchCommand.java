@@ -15,7 +15,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Prints changes as they come, a line for each key, until you end it.",
+        description =
+                "Prints changes as they come, a line for each key, until you end it. Says on standard error if it loses the cluster.",
         footer = {"", "Example:", "  confab watch prod/acme/orders"})
 final class WatchCommand extends ClusterCommand {
 
@@ -34,6 +35,7 @@ final class WatchCommand extends ClusterCommand {
     Report run(Confab confab) {
         Watch watch = key == null ? Watch.namespace() : Watch.key(key);
         confab.map(namespace).listen(watch, event -> event.changes().forEach(change -> tell(event, change)));
+        new ConnectionNotices(program()::complain).follow(confab);
         end.join();
         return Report.NOTHING;
     }

@@ -14,8 +14,12 @@ import dev.confab.internal.write.LeaderRoute;
 import dev.confab.runtime.PeerEvent;
 import dev.confab.runtime.PeerListener;
 import dev.confab.watch.Subscription;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What a node knows of the cluster: who is there, who votes, who leads. Answers from this process, at once. Thread-safe. */
 public final class ClusterView {
@@ -84,6 +88,22 @@ public final class ClusterView {
         return known == null || !known.isMember(voterLifecycle.self())
                 ? List.of()
                 : known.voting().stream().map(VoterId::node).toList();
+    }
+
+    /** The voters with their addresses, empty if unknown. A node that does not vote goes by what the others said last. */
+    Map<String, String> knownVoters() {
+        List<PeerId> own = voters();
+        Stream<PeerId> heard = peers().stream()
+                .filter(MemberView::isVoter)
+                .sorted(Comparator.comparingLong(MemberView::heardNanos).reversed())
+                .limit(Voters.SEATS_MAX)
+                .map(peer -> peer.member().id());
+        Map<String, String> addresses = new TreeMap<>();
+        (own.isEmpty() ? heard : own.stream())
+                .forEach(voter -> addresses.put(
+                        voter.name(),
+                        gossip.addressOf(voter).map(Object::toString).orElse("")));
+        return addresses;
     }
 
     /** The term of the group, as far as this voter knows; 0 on other nodes. */

@@ -62,8 +62,10 @@ import dev.confab.internal.write.Writer;
 import dev.confab.model.ClosedException;
 import dev.confab.model.Outcome;
 import dev.confab.model.Token;
+import dev.confab.runtime.NodeReport;
 import dev.confab.runtime.PeerEvent;
 import dev.confab.schema.Violations;
+import dev.confab.settings.Rejection;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -174,7 +176,6 @@ public final class Node implements AutoCloseable {
         Survey survey = new Survey(name, transport, threads.loop(), System::nanoTime);
         this.rollouts =
                 new NodeRollouts(context, reads, survey, () -> voterLifecycle().isVoting(), System::nanoTime);
-        this.surveys = new Surveys(context, reads, survey, rollouts);
         this.writer = new Writer(commandSender, replica, catchUp, threads, System::nanoTime, rollouts::allShown);
         this.checkedWrites = new CheckedWrites(writer, replica, new NodeChecks(), threads.checks(), System::nanoTime);
         this.tokens = new TokenBarrier(replica, catchUp, threads, rollouts::allShown);
@@ -189,6 +190,8 @@ public final class Node implements AutoCloseable {
                 System::nanoTime);
         RulesUpgrade rulesUpgrade = new RulesUpgrade(context, voterLifecycle, voterProtocol, random);
         this.cluster = new ClusterView(gossip, route, voterLifecycle, peerWatches, peerProgress);
+        HealthSurvey healthSurvey = new HealthSurvey(context, survey, rejectingNodes, this::healthAnswer);
+        this.surveys = new Surveys(context, reads, survey, rollouts, healthSurvey);
         TickProposer tickProposer =
                 new TickProposer(replica, clock, new BackgroundProposer(replica, System::nanoTime, random.nextLong()));
         replica.observe(tickProposer);
@@ -392,6 +395,17 @@ public final class Node implements AutoCloseable {
                 .or(local::failure)
                 .or(threads::blocked)
                 .or(rollouts::problem);
+    }
+
+    /** What an operator has to act on: a {@link #failure}, else a problem with the cluster. */
+    public Optional<String> problem() {
+        return failure().or(nodeHealth::clusterProblem);
+    }
+
+    private HealthAnswer healthAnswer() {
+        List<Rejection> rejected = reads.settings().rejected();
+        NodeReport report = new NodeReport(options.node().name(), problem(), rejected, rejected.size());
+        return new HealthAnswer(report, cluster.knownVoters());
     }
 
     /** Blocks until there is a configuration to serve; see {@code Confab.awaitReady}. */

@@ -63,12 +63,15 @@ public final class RejectingNodes {
         return names;
     }
 
-    /** Release 0.1.0 does not know the question, and a node that is silent is shown as that. */
     private CompletableFuture<Optional<String>> ask(Member peer) {
+        return count(peer).thenApply(count -> count > 0 ? Optional.of(peer.id().name()) : Optional.empty());
+    }
+
+    /** How many values that node rejects; 0 if it is silent, or of release 0.1.0, which does not know the question. */
+    CompletableFuture<Integer> count(Member peer) {
         return transport
                 .request(peer.address(), SUBJECT, new byte[0], ANSWER_MAX)
-                .thenApply(answer -> WireReader.of(answer).readCount(Integer.MAX_VALUE) > 0)
-                .exceptionally(failure -> false)
-                .thenApply(isRejecting -> isRejecting ? Optional.of(peer.id().name()) : Optional.empty());
+                .thenApply(answer -> WireReader.of(answer).readCount(Integer.MAX_VALUE))
+                .exceptionally(failure -> 0);
     }
 }

@@ -16,6 +16,7 @@ import dev.confab.rollout.Evidence;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.rollout.RolloutStatus;
 import dev.confab.rollout.Usage;
+import dev.confab.runtime.ClusterReport;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -33,14 +34,18 @@ public final class Surveys {
     private final AdoptionSurvey adoption;
     private final UsageSurvey usage;
     private final RestartSurvey restarts;
+    private final HealthSurvey health;
+    private final RecentReports recentReports;
     private final PendingFutures pending = new PendingFutures();
 
-    Surveys(NodeContext context, ReadPath reads, Survey survey, NodeRollouts rollouts) {
+    Surveys(NodeContext context, ReadPath reads, Survey survey, NodeRollouts rollouts, HealthSurvey health) {
         this.loop = context.threads().loop();
         this.rollouts = rollouts;
         this.adoption = new AdoptionSurvey(context, reads, survey, rollouts::hasTold);
         this.usage = new UsageSurvey(context, reads, survey);
         this.restarts = new RestartSurvey(context, reads.beans(), survey);
+        this.health = health;
+        this.recentReports = new RecentReports(onReport -> onLoop(() -> health.askReports(onReport)), System::nanoTime);
     }
 
     public CompletableFuture<Adoption> awaitApplied(long revision, double share, Duration atMost) {
@@ -53,6 +58,14 @@ public final class Surveys {
 
     public CompletableFuture<PendingRestarts> pendingRestarts() {
         return onLoop(restarts::ask);
+    }
+
+    public CompletableFuture<ClusterReport> inspect() {
+        return onLoop(health::inspect);
+    }
+
+    public RecentReports recentReports() {
+        return recentReports;
     }
 
     public CompletableFuture<Evidence> evidence(String rollout) {

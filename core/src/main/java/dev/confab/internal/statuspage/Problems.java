@@ -1,17 +1,24 @@
 package dev.confab.internal.statuspage;
 
+import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.statuspage.StatusReport.Problem;
 import dev.confab.internal.statuspage.StatusReport.Voter;
 import dev.confab.runtime.Connection;
+import dev.confab.runtime.NodeReport;
 import dev.confab.settings.Rejection;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** What an operator has to act on, the worst first, each with what to do. Confined to one thread. */
 final class Problems {
 
     private static final int REJECTED_VALUES_MAX = 10;
+    private static final int REPORTED_MAX = 10;
+    private static final int NAMES_MAX = 5;
 
     private final Node node;
     private final List<Voter> voters;
@@ -31,6 +38,7 @@ final class Problems {
         node.failure().or(node.nodeHealth()::silentSeeds).ifPresent(text -> found.add(text, ""));
         node.nodeHealth().voterShortage().ifPresent(text -> found.add(text, ""));
         found.addRejectedValues();
+        found.addOtherNodes();
         return List.copyOf(found.problems);
     }
 
@@ -103,6 +111,37 @@ final class Problems {
                     "It does not take " + (rejected.size() - REJECTED_VALUES_MAX) + " more values.",
                     "The node's log names them.");
         }
+    }
+
+    /** Only the leader asks: if the page of every node did, a fleet that is monitored would send a question for each pair of nodes. */
+    private void addOtherNodes() {
+        PeerId self = node.cluster().self().id();
+        if (node.cluster().leader().filter(self::equals).isEmpty()) {
+            return;
+        }
+        Map<String, List<String>> nodesByText = new LinkedHashMap<>();
+        for (NodeReport report : node.surveys().recentReports().get()) {
+            if (!report.node().equals(self.name())) {
+                report.describe().stream()
+                        .distinct()
+                        .forEach(text -> nodesByText
+                                .computeIfAbsent(text, any -> new ArrayList<>())
+                                .add(report.node()));
+            }
+        }
+        nodesByText.entrySet().stream()
+                .limit(REPORTED_MAX)
+                .forEach(entry -> add("On " + names(entry.getValue()) + ": " + entry.getKey(), ""));
+        if (nodesByText.size() > REPORTED_MAX) {
+            add(
+                    "Other nodes report " + (nodesByText.size() - REPORTED_MAX) + " more problems.",
+                    "confab status --json lists them.");
+        }
+    }
+
+    private static String names(List<String> nodes) {
+        String more = nodes.size() > NAMES_MAX ? " and " + (nodes.size() - NAMES_MAX) + " more" : "";
+        return nodes.stream().limit(NAMES_MAX).collect(Collectors.joining(", ", "", more));
     }
 
     private void add(String what, String whatToDo) {

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VoterProtocol implements Steppable {
 
-    private static final String VOTERS = "seats.voters";
+    static final String VOTERS = "seats.voters";
     private static final String INVITE = "seats.invite";
     private static final String DIRECTORY = "seats.directory";
     private static final String CHANGE = "seats.wish";

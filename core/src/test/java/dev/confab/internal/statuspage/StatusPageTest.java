@@ -141,8 +141,10 @@ final class StatusPageTest {
             assertThat(limit.get()).isEqualTo(5);
             await().atMost(TestCluster.PATIENCE)
                     .untilAsserted(() -> assertThat(http.get("/", BROWSER))
-                            .contains("No problems", "guest</b> does not take a value"));
+                            .contains("On guest: limit@1 of guests", "guest</b> does not take a value"));
         }
+        await().atMost(TestCluster.PATIENCE)
+                .untilAsserted(() -> assertThat(http.get("/", BROWSER)).contains("No problems"));
     }
 
     @Test

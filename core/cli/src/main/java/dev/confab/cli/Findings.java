@@ -1,0 +1,134 @@
+package dev.confab.cli;
+
+import dev.confab.Status;
+import dev.confab.internal.text.Escapes;
+import dev.confab.rollout.PendingRestarts;
+import dev.confab.runtime.ClusterReport;
+import dev.confab.runtime.ClusterReport.Voter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * What {@code status} found: problems, which fail {@code --check}, and notes, which do not. Immutable.
+ *
+ * @param own the status of the command's own node
+ */
+record Findings(Status own, ClusterReport cluster, PendingRestarts restarts) {
+
+    /** How many problems, and how many notes, are printed as text. */
+    static final int LINES_MAX = 30;
+
+    private static final int NAMES_MAX = 5;
+
+    /** The worst first. What several nodes report alike is one problem. */
+    List<String> problems() {
+        List<String> problems = new ArrayList<>();
+        if (own.leader().isEmpty()) {
+            problems.add("nobody leads, so nothing can be written");
+        }
+        problems.addAll(voterProblems());
+        own.problem().ifPresent(problems::add);
+        Map<String, Set<String>> nodesByText = new LinkedHashMap<>();
+        cluster.silent().stream()
+                .filter(node -> cluster.voters().stream().map(Voter::node).noneMatch(node::equals))
+                .forEach(node -> add(nodesByText, "no answer; the node may be down, stalled or cut off", node));
+        cluster.nodes().forEach(report -> report.describe().forEach(text -> add(nodesByText, text, report.node())));
+        problems.addAll(sentences(nodesByText));
+        return problems;
+    }
+
+    private List<String> voterProblems() {
+        List<Voter> voters = cluster.voters();
+        List<String> silent = voters.stream()
+                .filter(voter -> !voter.isAnswering())
+                .map(Voter::node)
+                .toList();
+        if (silent.size() == voters.size()) {
+            String known = silent.isEmpty() ? "" : "; the last known ones are " + String.join(", ", silent);
+            return List.of("no voter answers" + known + ": start them");
+        }
+        int majority = (voters.size() / 2) + 1;
+        return silent.stream()
+                .map(node -> "voter " + node + " does not answer (" + (voters.size() - silent.size()) + " of "
+                        + voters.size() + " do, writes need " + majority + "): start it, or repair its network")
+                .toList();
+    }
+
+    List<String> notes() {
+        Map<String, Set<String>> nodesByText = new LinkedHashMap<>();
+        cluster.outdated().forEach(node -> add(nodesByText, "a release before 0.3.0 cannot report its problems", node));
+        restarts.keys()
+                .forEach(
+                        key -> add(nodesByText, key.key() + " of " + key.namespace() + " needs a restart", key.node()));
+        return sentences(nodesByText);
+    }
+
+    /** A line for each problem and note. */
+    String text() {
+        return lines("problem: ", problems()) + lines("note: ", notes());
+    }
+
+    /** The members that the JSON of {@code status} has for all this. */
+    Map<String, Object> json() {
+        return Json.object(
+                "voters", cluster.voters().stream().map(Voter::node).toList(),
+                "problems", problems(),
+                "notes", notes());
+    }
+
+    /** The members that the JSON of that node has for its answer. */
+    Map<String, Object> json(String node) {
+        Map<String, Object> members = Json.object();
+        cluster.nodes().stream()
+                .filter(report -> report.node().equals(node))
+                .forEach(report -> members.putAll(Json.object(
+                        "problem", report.problem(),
+                        "rejectedValueCount", report.rejectedValueCount(),
+                        "rejectedValues",
+                                report.rejectedValues().stream()
+                                        .map(one -> Json.object(
+                                                "setting", one.setting(),
+                                                "key", one.key(),
+                                                "revision", one.revision(),
+                                                "author", one.author(),
+                                                "reason", one.reason()))
+                                        .toList())));
+        List<Map<String, Object>> keys = restarts.keys().stream()
+                .filter(key -> key.node().equals(node))
+                .map(key -> Json.object("namespace", key.namespace(), "key", key.key(), "bean", key.bean()))
+                .toList();
+        if (!keys.isEmpty()) {
+            members.put("pendingRestarts", keys);
+        }
+        return members;
+    }
+
+    private static void add(Map<String, Set<String>> nodesByText, String text, String node) {
+        nodesByText.computeIfAbsent(text, any -> new TreeSet<>()).add(node);
+    }
+
+    private static List<String> sentences(Map<String, Set<String>> nodesByText) {
+        return nodesByText.entrySet().stream()
+                .map(entry -> names(entry.getValue()) + ": " + entry.getKey())
+                .toList();
+    }
+
+    private static String names(Collection<String> nodes) {
+        String more = nodes.size() > NAMES_MAX ? " and " + (nodes.size() - NAMES_MAX) + " more" : "";
+        return nodes.stream().limit(NAMES_MAX).collect(Collectors.joining(", ", "", more));
+    }
+
+    private static String lines(String prefix, List<String> texts) {
+        String more = texts.size() > LINES_MAX ? prefix + (texts.size() - LINES_MAX) + " more, see --json\n" : "";
+        return texts.stream()
+                .limit(LINES_MAX)
+                .map(text -> prefix + Escapes.line(text) + "\n")
+                .collect(Collectors.joining("", "", more));
+    }
+}

@@ -1,0 +1,82 @@
+package dev.confab.cli;
+
+import dev.confab.PeerStatus;
+import dev.confab.gossip.wire.Head;
+import dev.confab.runtime.ClusterReport.Voter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * One node as {@code status} lists it. Immutable.
+ *
+ * @param peer absent for a voter that was gone before the command joined
+ */
+record NodeRow(String node, String role, String address, Optional<PeerStatus> peer) {
+
+    /** Returns a row for each peer and each voter, sorted by name. */
+    static List<NodeRow> of(List<PeerStatus> peers, List<Voter> voters) {
+        Map<String, NodeRow> rows = new TreeMap<>();
+        for (Voter voter : voters) {
+            rows.put(
+                    voter.node(),
+                    new NodeRow(voter.node(), "voter", voter.address().orElse("?"), Optional.empty()));
+        }
+        for (PeerStatus peer : peers) {
+            boolean isVoter = voters.isEmpty() ? peer.role() == PeerStatus.Role.VOTER : rows.containsKey(peer.node());
+            String role = isVoter ? "voter" : "follower";
+            rows.put(
+                    peer.node(),
+                    new NodeRow(
+                            peer.node(),
+                            peer.role() == PeerStatus.Role.LEADER ? "leader" : role,
+                            peer.address(),
+                            Optional.of(peer)));
+        }
+        return List.copyOf(rows.values());
+    }
+
+    void addTo(Table table) {
+        table.row(
+                node,
+                role,
+                state(),
+                revision().map(Object::toString).orElse("?"),
+                behind().map(Object::toString).orElse("?"),
+                heard().map(age -> age.toSeconds() + " s ago").orElse(peer.isPresent() ? "not yet" : "never"),
+                address);
+    }
+
+    Map<String, Object> json(Findings findings) {
+        Map<String, Object> json = Json.object(
+                "node", node,
+                "role", role,
+                "state", state(),
+                "revision", revision(),
+                "behind", behind(),
+                "heardMillisAgo", heard().map(Duration::toMillis),
+                "address", address,
+                "labels", peer.map(PeerStatus::labels).orElse(Map.of()));
+        json.putAll(findings.json(node));
+        return json;
+    }
+
+    private String state() {
+        return peer.map(known -> known.state().name().toLowerCase(Locale.ROOT)).orElse("silent");
+    }
+
+    private Optional<Long> revision() {
+        return peer.flatMap(PeerStatus::head).map(Head::revision);
+    }
+
+    private Optional<Long> behind() {
+        return peer.flatMap(known -> known.lag().stream().boxed().findFirst());
+    }
+
+    private Optional<Duration> heard() {
+        return peer.flatMap(PeerStatus::lastHeard);
+    }
+}

@@ -1,0 +1,78 @@
+package dev.confab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.Confab;
+import dev.confab.Status;
+import dev.confab.rollout.PendingRestarts;
+import dev.confab.runtime.ClusterReport;
+import dev.confab.runtime.ClusterReport.Voter;
+import dev.confab.runtime.NodeReport;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class FindingsTest {
+
+    private static final Status WELL = well();
+    private static final List<Voter> VOTERS = List.of(new Voter("a", Optional.empty(), true));
+    private static final PendingRestarts NO_RESTARTS = new PendingRestarts(List.of(), List.of());
+
+    @Test
+    void shouldNoteRestartsAndOldReleasesWithoutCallingThemProblems() {
+        Findings findings = new Findings(
+                WELL,
+                new ClusterReport(VOTERS, List.of(), List.of(), List.of("old")),
+                new PendingRestarts(List.of(new PendingRestarts.Key("a", "prod", "db.url", "pool")), List.of("old")));
+
+        assertThat(findings.problems()).isEmpty();
+        assertThat(findings.text())
+                .isEqualTo("note: old: a release before 0.3.0 cannot report its problems\n"
+                        + "note: a: db.url of prod needs a restart\n");
+        assertThat(Json.write(findings.json("a"))).contains("\"key\":\"db.url\",\"bean\":\"pool\"");
+    }
+
+    @Test
+    void shouldSayOnceWhatManyNodesReportAndKeepItOnOneLine() {
+        List<NodeReport> reports = IntStream.range(0, 7)
+                .mapToObj(i -> report("n" + i, "full\ndisk"))
+                .toList();
+
+        assertThat(findings(VOTERS, reports, List.of("mute")).text())
+                .startsWith("problem: mute: no answer")
+                .endsWith("problem: n0, n1, n2, n3, n4 and 2 more: full\\ndisk\n");
+    }
+
+    @Test
+    void shouldPrintALimitedNumberOfProblems() {
+        List<NodeReport> reports = IntStream.range(0, Findings.LINES_MAX + 2)
+                .mapToObj(i -> report("n" + i, "problem " + i))
+                .toList();
+
+        assertThat(findings(VOTERS, reports, List.of()).text())
+                .hasLineCount(Findings.LINES_MAX + 1)
+                .endsWith("2 more, see --json\n");
+    }
+
+    @Test
+    void shouldNameTheLastKnownVotersIfNoneAnswers() {
+        assertThat(findings(List.of(new Voter("a", Optional.empty(), false)), List.of(), List.of("a"))
+                        .problems())
+                .containsExactly("no voter answers; the last known ones are a: start them");
+    }
+
+    private static Findings findings(List<Voter> voters, List<NodeReport> reports, List<String> silent) {
+        return new Findings(WELL, new ClusterReport(voters, reports, silent, List.of()), NO_RESTARTS);
+    }
+
+    private static NodeReport report(String node, String problem) {
+        return new NodeReport(node, Optional.of(problem), List.of(), 0);
+    }
+
+    private static Status well() {
+        try (Confab confab = Confab.startInMemory()) {
+            return confab.status();
+        }
+    }
+}

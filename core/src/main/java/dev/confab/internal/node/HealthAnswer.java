@@ -1,0 +1,81 @@
+package dev.confab.internal.node;
+
+import dev.confab.internal.gossip.wire.WireReader;
+import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.raft.Voters;
+import dev.confab.runtime.NodeReport;
+import dev.confab.settings.Rejection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A node's answer to the {@link HealthSurvey}, of bounded size on the wire. A later release may append to it. Immutable.
+ *
+ * @param voters the voters that the node knows of, each with its address or an empty text
+ */
+record HealthAnswer(NodeReport report, Map<String, String> voters) {
+
+    static final int REJECTIONS_MAX = 5;
+    static final int PROBLEM_CHARS_MAX = 1_000;
+    static final int TEXT_CHARS_MAX = 300;
+
+    private static final int TEXT_BYTES_MAX = 4 * PROBLEM_CHARS_MAX;
+
+    byte[] encode() {
+        WireWriter writer = WireWriter.create()
+                .writeString(cut(report.problem().orElse(""), PROBLEM_CHARS_MAX))
+                .writeCount(report.rejectedValueCount());
+        List<Rejection> first =
+                report.rejectedValues().stream().limit(REJECTIONS_MAX).toList();
+        writer.writeCount(first.size());
+        first.forEach(rejection -> write(writer, rejection));
+        writer.writeCount(voters.size());
+        voters.forEach((node, address) -> writer.writeString(node).writeString(address));
+        return writer.toBytes();
+    }
+
+    static HealthAnswer decode(String node, byte[] bytes) {
+        WireReader reader = WireReader.of(bytes);
+        Optional<String> problem = optionalText(reader);
+        int count = reader.readCount(Integer.MAX_VALUE);
+        List<Rejection> rejections = reader.readList(REJECTIONS_MAX, () -> rejection(reader));
+        Map<String, String> voters = new TreeMap<>();
+        for (int left = reader.readCount(Voters.SEATS_MAX); left > 0; left--) {
+            voters.put(text(reader), text(reader));
+        }
+        return new HealthAnswer(new NodeReport(node, problem, rejections, count), voters);
+    }
+
+    private static void write(WireWriter writer, Rejection rejection) {
+        writer.writeString(cut(rejection.setting(), TEXT_CHARS_MAX))
+                .writeString(cut(rejection.key(), TEXT_CHARS_MAX))
+                .writeLong(rejection.version())
+                .writeLong(rejection.revision())
+                .writeString(cut(rejection.author().orElse(""), TEXT_CHARS_MAX))
+                .writeString(cut(rejection.reason(), TEXT_CHARS_MAX));
+    }
+
+    private static Rejection rejection(WireReader reader) {
+        return new Rejection(
+                text(reader), text(reader), reader.readLong(), reader.readLong(), optionalText(reader), text(reader));
+    }
+
+    private static String text(WireReader reader) {
+        return reader.readString(TEXT_BYTES_MAX);
+    }
+
+    private static Optional<String> optionalText(WireReader reader) {
+        return Optional.of(text(reader)).filter(text -> !text.isEmpty());
+    }
+
+    /** Also replaces half characters, which an application's exception may contain and UTF-8 cannot. */
+    private static String cut(String text, int charsMax) {
+        StringBuilder start = new StringBuilder();
+        text.codePoints()
+                .limit(charsMax - 1)
+                .forEach(c -> start.appendCodePoint(Character.getType(c) == Character.SURROGATE ? '?' : c));
+        return start.length() < text.length() ? start + "…" : start.toString();
+    }
+}

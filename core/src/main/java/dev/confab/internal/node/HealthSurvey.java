@@ -1,0 +1,153 @@
+package dev.confab.internal.node;
+
+import dev.confab.gossip.wire.Address;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.Survey;
+import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.voters.NodeContext;
+import dev.confab.internal.voters.VoterSurvey;
+import dev.confab.runtime.ClusterReport;
+import dev.confab.runtime.NodeReport;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Asks every application what is wrong with it, and who votes. Confined to the node loop. */
+final class HealthSurvey {
+
+    private static final String SUBJECT = "node.health";
+
+    /** How many nodes are asked who votes. */
+    private static final int WITNESSES_MAX = 32;
+
+    private final NodeContext context;
+    private final Survey survey;
+    private final RejectingNodes rejectingNodes;
+    private final Executor loop;
+
+    /** Also answers other nodes, with what {@code own} returns. */
+    HealthSurvey(NodeContext context, Survey survey, RejectingNodes rejectingNodes, Supplier<HealthAnswer> own) {
+        this.context = context;
+        this.survey = survey;
+        this.rejectingNodes = rejectingNodes;
+        this.loop = context.threads().loop();
+        survey.answer(
+                SUBJECT,
+                question -> CompletableFuture.supplyAsync(
+                        () -> own.get().encode(), context.threads().checks()));
+    }
+
+    /** Asks each node once, and passes on the reports as they arrive. */
+    CompletableFuture<Set<PeerId>> askReports(Consumer<NodeReport> onReport) {
+        return ask(context.gossip().applications(), answer -> onReport.accept(answer.report()));
+    }
+
+    /** Silent nodes are asked twice: the first question may have spent its time on opening the connection. */
+    CompletableFuture<ClusterReport> inspect() {
+        Inspection inspection = new Inspection();
+        return inspection
+                .askSilent()
+                .thenComposeAsync(done -> inspection.askSilent(), loop)
+                .thenComposeAsync(done -> inspection.askOutdated(), loop)
+                .thenComposeAsync(done -> VoterSurvey.ask(context.transport(), inspection.witnesses()), loop)
+                .thenApplyAsync(inspection::report, loop);
+    }
+
+    private CompletableFuture<Set<PeerId>> ask(List<MemberView> nodes, Consumer<HealthAnswer> onAnswer) {
+        return survey.ask(
+                nodes, SUBJECT, new byte[0], (node, bytes) -> onAnswer.accept(HealthAnswer.decode(node.name(), bytes)));
+    }
+
+    private static String name(MemberView node) {
+        return node.member().id().name();
+    }
+
+    private final class Inspection {
+
+        private final List<MemberView> nodes = context.gossip().applications();
+        private final Map<String, HealthAnswer> answers = new TreeMap<>();
+        private final Set<String> outdated = new HashSet<>();
+
+        CompletableFuture<Void> askSilent() {
+            return ask(silent(), this::add)
+                    .thenAcceptAsync(old -> old.forEach(node -> outdated.add(node.name())), loop);
+        }
+
+        /** Release 0.2.0 can say how many values it rejects. */
+        CompletableFuture<Void> askOutdated() {
+            return CompletableFuture.allOf(nodes.stream()
+                    .filter(node -> outdated.contains(name(node)))
+                    .map(node -> rejectingNodes
+                            .count(node.member())
+                            .thenAcceptAsync(count -> addRejecting(name(node), count), loop))
+                    .toArray(CompletableFuture<?>[]::new));
+        }
+
+        private void addRejecting(String node, int count) {
+            if (count > 0) {
+                add(new HealthAnswer(new NodeReport(node, Optional.empty(), List.of(), count), Map.of()));
+            }
+        }
+
+        private void add(HealthAnswer answer) {
+            answers.put(answer.report().node(), answer);
+        }
+
+        /** The nodes that run, those that seem to vote first. */
+        List<Address> witnesses() {
+            return nodes.stream()
+                    .filter(node -> outdated.contains(name(node)) || saysItVotes(name(node)))
+                    .sorted(Comparator.comparing(node -> !(node.isVoter() || saysItVotes(name(node)))))
+                    .limit(WITNESSES_MAX)
+                    .map(node -> node.member().address())
+                    .toList();
+        }
+
+        private boolean saysItVotes(String node) {
+            HealthAnswer answer = answers.get(node);
+            return answer != null && answer.voters().containsKey(node);
+        }
+
+        /** The argument is empty if no voter answered. */
+        ClusterReport report(List<String> voters) {
+            List<String> known = voters.isEmpty()
+                    ? answers.values().stream()
+                            .flatMap(answer -> answer.voters().keySet().stream())
+                            .toList()
+                    : voters;
+            return new ClusterReport(
+                    known.stream()
+                            .distinct()
+                            .sorted()
+                            .map(node -> new ClusterReport.Voter(node, address(node), hasAnswered(node)))
+                            .toList(),
+                    answers.values().stream().map(HealthAnswer::report).toList(),
+                    silent().stream().map(HealthSurvey::name).sorted().toList(),
+                    outdated.stream().sorted().toList());
+        }
+
+        private Optional<String> address(String voter) {
+            return answers.values().stream()
+                    .map(answer -> answer.voters().getOrDefault(voter, ""))
+                    .filter(address -> !address.isEmpty())
+                    .findFirst()
+                    .or(() -> context.gossip().addressOf(PeerId.of(voter)).map(Address::toString));
+        }
+
+        private List<MemberView> silent() {
+            return nodes.stream().filter(node -> !hasAnswered(name(node))).toList();
+        }
+
+        private boolean hasAnswered(String node) {
+            return answers.containsKey(node) || outdated.contains(node);
+        }
+    }
+}
