@@ -20,6 +20,7 @@ module dev.confab.gossip {
     exports dev.confab.internal.gossip.broadcast to dev.confab;
     exports dev.confab.internal.gossip.membership to dev.confab;
     exports dev.confab.internal.gossip.transport to dev.confab;
+    exports dev.confab.internal.gossip.transport.tls to dev.confab;
     exports dev.confab.internal.gossip.wire to dev.confab;
     exports dev.confab.internal.text to dev.confab;
 }

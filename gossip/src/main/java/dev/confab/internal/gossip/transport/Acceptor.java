@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.transport;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
+import io.netty.handler.ssl.SslHandler;
 import java.net.SocketAddress;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -44,14 +45,22 @@ final class Acceptor extends ChannelInitializer<Channel> {
             silent.remove(channel);
         });
         connectionContext
-                .options()
-                .tls()
-                .ifPresent(tls -> channel.pipeline().addLast(TlsAccess.TLS.get().serverHandler(tls, channel.alloc())));
+                .keyMaterial()
+                .ifPresent(own -> channel.pipeline().addLast(new SslHandler(own.serverEngine())));
         channel.pipeline()
                 .addLast(new FrameDecoder(), new FrameEncoder(), new ServerHandshake(connectionContext, hello -> {
                     silent.remove(channel);
+                    trackInbound(channel, hello);
                     onHello.accept(hello, channel.remoteAddress());
                 }));
+    }
+
+    private void trackInbound(Channel channel, Hello peer) {
+        if (!peer.isSameNodeAs(connectionContext.self())) {
+            ConnectionFailures failures = connectionContext.failures();
+            failures.onInboundOpened(peer.advertised());
+            channel.closeFuture().addListener(closed -> failures.onInboundClosed(peer.advertised()));
+        }
     }
 
     private void makeRoomAmongTheSilent(int max) {

@@ -3,10 +3,14 @@ package dev.confab.internal.gossip.transport;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.transport.HelloCodec.StrangerException;
 import dev.confab.internal.gossip.transport.TransportException.Kind;
+import dev.confab.internal.gossip.transport.tls.KeyMaterial;
+import dev.confab.internal.gossip.transport.tls.TlsFailure;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.ScheduledFuture;
+import java.nio.channels.ClosedChannelException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +25,7 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
     private final Address to;
     private final CompletableFuture<DialledConnection> dialledConnection;
     private @Nullable ScheduledFuture<?> deadline;
+    private boolean isTlsDone;
 
     ClientHandshake(
             ConnectionContext connectionContext, Address to, CompletableFuture<DialledConnection> dialledConnection) {
@@ -74,21 +79,46 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof SslHandshakeCompletionEvent tls && !tls.isSuccess()) {
-            exceptionCaught(context, tls.cause());
+        if (event instanceof SslHandshakeCompletionEvent tls) {
+            isTlsDone = tls.isSuccess();
+            if (!isTlsDone) {
+                exceptionCaught(context, tls.cause());
+            }
         }
         context.fireUserEventTriggered(event);
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-        fail(context, Kind.NOT_SENT, FailureText.describe(failure), FailureText.cause(failure));
+        failHandshake(context, FailureText.cause(failure));
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        fail(context, Kind.NOT_SENT, "hung up before its hello", null);
+        failHandshake(context, new ClosedChannelException());
         context.fireChannelInactive();
+    }
+
+    private void failHandshake(ChannelHandlerContext context, Throwable cause) {
+        cancelDeadline();
+        if (!dialledConnection.isDone()) {
+            String reason = FailureText.isHangUp(cause)
+                    ? describeHangUp()
+                    : FailureText.describe(cause, connectionContext.keyMaterial());
+            dialledConnection.completeExceptionally(new TransportException(
+                    Kind.NOT_SENT, "the handshake with " + to + " failed: " + reason, new HandshakeException(cause)));
+        }
+        context.close();
+    }
+
+    /** Nodes of 0.2.0 and earlier hang up without a word if only one side has TLS. */
+    private String describeHangUp() {
+        Optional<KeyMaterial> own = connectionContext.keyMaterial();
+        if (own.isPresent() && isTlsDone) {
+            return TlsFailure.describeHangUpAfterHandshake(own.get());
+        }
+        return "it hung up, probably because it " + (own.isPresent() ? "does not speak" : "requires") + " TLS; "
+                + FailureText.TLS_ON_BOTH_SIDES + ", or see its log";
     }
 
     private void fail(ChannelHandlerContext context, Kind kind, String reason, @Nullable Throwable cause) {
@@ -100,6 +130,16 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
     private void cancelDeadline() {
         if (deadline != null) {
             deadline.cancel(false);
+        }
+    }
+
+    /** Marks the failures in which the other side took the connection, and then broke the handshake off or was refused. */
+    static final class HandshakeException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        HandshakeException(Throwable cause) {
+            super(cause);
         }
     }
 }

@@ -1,13 +1,17 @@
 package dev.confab.internal.gossip.transport;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.transport.tls.KeyMaterial;
+import dev.confab.internal.gossip.transport.tls.NodeCertificates;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
+import java.util.Optional;
 
 /**
  * What every connection of a node needs to know of its own side. Immutable.
  *
  * @param rejections where is counted what comes from strangers
+ * @param certificates empty without TLS
  * @param loop the one thread on which all connections of the node live
  */
 record ConnectionContext(
@@ -15,12 +19,19 @@ record ConnectionContext(
         TransportOptions options,
         SubjectHandlers subjectHandlers,
         Rejections rejections,
+        ConnectionFailures failures,
+        Optional<NodeCertificates> certificates,
         EventLoop loop,
         KeepAliveTimer keepAliveTimer) {
 
     /** What this node says of itself by now. */
     Hello hello() {
         return self.with(options.peerIdentity().get());
+    }
+
+    /** What a new connection is protected with; empty without TLS. */
+    Optional<KeyMaterial> keyMaterial() {
+        return certificates.map(NodeCertificates::current);
     }
 
     PeerId node() {

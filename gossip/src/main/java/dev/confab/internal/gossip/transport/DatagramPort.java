@@ -116,6 +116,11 @@ final class DatagramPort {
             read(from, content.bytes());
         } else if (opened instanceof DatagramSeals.Opened.Refused refused) {
             connectionContext.rejections().count(refused.reason(), from, "");
+            if (refused.reason() == Rejections.Reason.UNSEALED_DATAGRAM && from.getPort() > 0) {
+                connectionContext
+                        .failures()
+                        .onUnsealedDatagram(new Address(NetUtil.toAddressString(from.getAddress()), from.getPort()));
+            }
         }
     }
 

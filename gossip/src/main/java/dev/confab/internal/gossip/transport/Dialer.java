@@ -8,6 +8,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -92,12 +93,10 @@ final class Dialer {
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        connectionContext
-                                .options()
-                                .tls()
-                                .ifPresent(tls -> channel.pipeline()
-                                        .addLast(TlsAccess.TLS.get().clientHandler(tls, channel.alloc(), to)));
                         ChannelPipeline pipeline = channel.pipeline();
+                        connectionContext
+                                .keyMaterial()
+                                .ifPresent(own -> pipeline.addLast(new SslHandler(own.clientEngine(to))));
                         pipeline.addLast(new FrameDecoder(), new FrameEncoder());
                         pipeline.addLast(new ClientHandshake(connectionContext, to, dialledConnection));
                     }

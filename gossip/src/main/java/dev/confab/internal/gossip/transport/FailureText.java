@@ -1,14 +1,20 @@
 package dev.confab.internal.gossip.transport;
 
+import dev.confab.internal.gossip.transport.tls.KeyMaterial;
+import dev.confab.internal.gossip.transport.tls.TlsFailure;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
+import java.io.IOException;
 import java.net.ConnectException;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Says in one line why a connection failed. */
 public final class FailureText {
+
+    static final String TLS_ON_BOTH_SIDES = "configure TLS on both sides or on neither";
 
     private FailureText() {}
 
@@ -24,6 +30,21 @@ public final class FailureText {
                 && String.valueOf(failure.getMessage()).contains("refused");
     }
 
+    /** Whether the other side closed or reset the connection, and said nothing. */
+    static boolean isHangUp(Throwable failure) {
+        Throwable cause = cause(failure);
+        return cause instanceof SSLException
+                ? String.valueOf(cause.getMessage()).matches("Connection closed while.*|SSLEngine closed already")
+                : cause instanceof IOException;
+    }
+
+    /** Says why a handshake failed, with what this node knows of its own certificate. */
+    static String describe(Throwable failure, Optional<KeyMaterial> own) {
+        return own.isPresent() && cause(failure) instanceof SSLException tls && !(tls instanceof NotSslRecordException)
+                ? TlsFailure.describe(tls, own.get())
+                : describe(failure);
+    }
+
     /** Without the names of exceptions, unless there is nothing else to say. */
     public static String describe(Throwable failure) {
         Throwable cause = cause(failure);
@@ -31,7 +52,7 @@ public final class FailureText {
             return "nobody listens there";
         }
         if (cause instanceof NotSslRecordException) {
-            return "the other side does not speak TLS; configure tls(...) on both sides or on neither";
+            return "it does not speak TLS; " + TLS_ON_BOTH_SIDES;
         }
         String message = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
         return cause instanceof SSLException ? "TLS: " + message : message;

@@ -46,8 +46,10 @@ final class FrameDecoder extends ByteToMessageDecoder {
         long length = in.getUnsignedInt(in.readerIndex());
         if (length < 1 || length > bytesMax) {
             isBroken = true;
-            throw new MalformedException("a frame must have 1 to " + bytesMax + " bytes, announced were " + length
-                    + hint(in.getUnsignedShort(in.readerIndex())));
+            if (onSkipped == null && isTlsRecord(in.getUnsignedShort(in.readerIndex()))) {
+                throw new UnexpectedTlsException();
+            }
+            throw new MalformedException("a frame must have 1 to " + bytesMax + " bytes, announced were " + length);
         }
         if (in.readableBytes() - Frame.LENGTH_BYTES < length) {
             return;
@@ -65,8 +67,18 @@ final class FrameDecoder extends ByteToMessageDecoder {
         }
     }
 
-    /** A TLS hello begins with 22, 3: the commonest stranger is a node of ours with TLS where this one has none. */
-    private static String hint(int firstBytes) {
-        return firstBytes == 0x1603 ? " (it speaks TLS; configure tls(...) on both sides or on neither)" : "";
+    /** A TLS hello begins with 22, 3 and an alert with 21, 3. */
+    private static boolean isTlsRecord(int firstBytes) {
+        return firstBytes == 0x1603 || firstBytes == 0x1503;
+    }
+
+    /** The other side speaks TLS, and this node does not. */
+    static final class UnexpectedTlsException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        UnexpectedTlsException() {
+            super("it speaks TLS and this node does not; " + FailureText.TLS_ON_BOTH_SIDES);
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.transport;
 
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.transport.TransportException.Kind;
+import dev.confab.internal.gossip.transport.tls.NodeCertificates;
 import dev.confab.internal.text.Log;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -11,9 +12,11 @@ import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -72,6 +75,10 @@ public final class NettyTransport implements Transport {
                 options,
                 subjectHandlers,
                 new Rejections(options.node(), System::nanoTime),
+                new ConnectionFailures(advertised, System::nanoTime),
+                options.tls()
+                        .map(TlsAccess.TLS.get()::files)
+                        .map(files -> new NodeCertificates(options.node(), files, Clock.systemUTC())),
                 loop,
                 new KeepAliveTimer(loop, options.silenceMax()));
         this.resolver = new HostResolver("confab-" + options.node() + "-dns");
@@ -83,6 +90,7 @@ public final class NettyTransport implements Transport {
         this.acceptor = new Acceptor(connectionContext, this::onHello);
         slot.acceptor = acceptor;
         server.config().setAutoRead(true);
+        connectionContext.certificates().ifPresent(NodeCertificates::start);
     }
 
     /**
@@ -174,6 +182,16 @@ public final class NettyTransport implements Transport {
     @Override
     public Map<String, Long> rejections() {
         return connectionContext.rejections().counts();
+    }
+
+    @Override
+    public Optional<ConnectionFailures> failures() {
+        return Optional.of(connectionContext.failures());
+    }
+
+    @Override
+    public Optional<NodeCertificates> certificates() {
+        return connectionContext.certificates();
     }
 
     private boolean isSelf(Address to) {
@@ -281,6 +299,7 @@ public final class NettyTransport implements Transport {
         if (isClosed.compareAndSet(false, true)) {
             onLoop(this::closeConnections);
             resolver.close();
+            connectionContext.certificates().ifPresent(NodeCertificates::close);
             group.shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
         }
         if (!loop.inEventLoop()) {

@@ -120,6 +120,9 @@ final class ReconnectingConnection {
         channel = dialledConnection.channel();
         peer = dialledConnection.peer();
         connectedAtNanos = System.nanoTime();
+        if (!peer.isSameNodeAs(connectionContext.self())) {
+            connectionContext.failures().onDialled(to);
+        }
         channel.pipeline().addLast(new OutboundConnection(this, pendingRequests));
         become(ConnectionState.CONNECTED, null);
         LOG.debug(
@@ -132,12 +135,21 @@ final class ReconnectingConnection {
 
     private void onFailed(TransportException failure) {
         dialling = null;
+        String reasonBefore = lastReason;
         lastReason = String.valueOf(failure.getMessage());
         isNobodyThere = FailureText.isNobodyThere(failure.getCause());
+        if (failure.getCause() instanceof ClientHandshake.HandshakeException) {
+            connectionContext.failures().onHandshakeFailed(to, lastReason);
+        } else {
+            connectionContext.failures().onUnreachable(to, lastReason);
+        }
         if (failure.kind() == Kind.REFUSED) {
             onRefused(failure);
         } else {
             LOG.debug("[{}] attempt {} to reach {} failed: {}", connectionContext.node(), attempts, to, lastReason);
+            if (peer == null && state == ConnectionState.RECONNECTING && !lastReason.equals(reasonBefore)) {
+                tell(lastReason); // a seed that was down at first may be up by now, with a wrong certificate
+            }
             become(ConnectionState.RECONNECTING, lastReason);
             retryAfter(backoff.nextNanos());
             onMore();
@@ -236,7 +248,11 @@ final class ReconnectingConnection {
     private void become(ConnectionState next, @Nullable String reason) {
         if (state != next) {
             state = next;
-            events.accept(new OutboundConnectionEvent(to, peer, next, reason, isNobodyThere));
+            tell(reason);
         }
+    }
+
+    private void tell(@Nullable String reason) {
+        events.accept(new OutboundConnectionEvent(to, peer, state, reason, isNobodyThere));
     }
 }

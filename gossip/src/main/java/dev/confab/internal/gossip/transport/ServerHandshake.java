@@ -1,6 +1,8 @@
 package dev.confab.internal.gossip.transport;
 
+import dev.confab.internal.gossip.transport.FrameDecoder.UnexpectedTlsException;
 import dev.confab.internal.gossip.transport.HelloCodec.StrangerException;
+import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Log;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -8,8 +10,7 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.ScheduledFuture;
-import java.io.IOException;
-import java.nio.channels.ClosedChannelException;
+import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -56,6 +57,7 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Frame> {
         try {
             admit(context, HelloCodec.read(greeting, connectionContext.hello()));
         } catch (StrangerException e) {
+            remember(context, e.getMessage());
             refuse(context, e.getMessage());
         }
     }
@@ -106,25 +108,32 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-        if (hasJustHungUp(failure)) {
+        Throwable cause = FailureText.cause(failure);
+        if (FailureText.isHangUp(cause)) { // health checks do that all day: not worth a line
             settle();
             LOG.debug(
                     "[{}] {} hung up",
                     connectionContext.node(),
                     context.channel().remoteAddress());
             context.close();
+        } else if (!isSettled) {
+            String reason = FailureText.describe(cause, connectionContext.keyMaterial());
+            if (cause instanceof SSLException || cause instanceof UnexpectedTlsException) {
+                remember(context, reason);
+            }
+            if (cause instanceof UnexpectedTlsException) { // any answer in plain text tells the dialler what is wrong
+                context.writeAndFlush(new Frame.Refusal(reason));
+            }
+            turnAway(context, Rejections.Reason.MALFORMED_CONNECTION, reason);
         } else {
-            turnAway(context, Rejections.Reason.MALFORMED_CONNECTION, FailureText.describe(failure));
+            context.close();
         }
     }
 
-    /** Health checks open and close connections all day: not worth a line. */
-    private static boolean hasJustHungUp(Throwable failure) {
-        Throwable cause = FailureText.cause(failure);
-        boolean isTls = cause instanceof SSLException;
-        boolean hasClosed = cause instanceof ClosedChannelException
-                || isTls && String.valueOf(cause.getMessage()).startsWith("Connection closed while");
-        return hasClosed || cause instanceof IOException && !isTls;
+    private void remember(ChannelHandlerContext context, String reason) {
+        if (context.channel().remoteAddress() instanceof InetSocketAddress from) {
+            connectionContext.failures().onInboundRefused(from.getHostString(), Escapes.line(reason));
+        }
     }
 
     @Override

@@ -1,8 +1,10 @@
 package dev.confab.internal.gossip.transport;
 
 import dev.confab.gossip.wire.Address;
+import dev.confab.internal.gossip.transport.tls.NodeCertificates;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -55,11 +57,21 @@ public interface Transport extends AutoCloseable {
         return Map.of();
     }
 
+    /** Why connections fail at present; empty if this transport has none that can. */
+    default Optional<ConnectionFailures> failures() {
+        return Optional.empty();
+    }
+
+    /** This node's present key and certificates; empty without TLS. */
+    default Optional<NodeCertificates> certificates() {
+        return Optional.empty();
+    }
+
     /** The state of the outbound connection to that address; {@code DISCONNECTED} where none was asked for. */
     ConnectionState state(Address to);
 
     /**
-     * Tells of every change of an outbound connection's state; called on a transport thread, must not block.
+     * Tells of every change of an outbound connection's state, and of a new reason why it never opened; called on a transport thread, must not block.
      *
      * @return what ends it
      */

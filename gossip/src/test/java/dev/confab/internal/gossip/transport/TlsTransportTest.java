@@ -92,7 +92,7 @@ class TlsTransportTest extends TransportContract {
             Transport b = start(TransportOptions.builder("shop", PeerId.of("b")));
             Transport a = start("a");
             assertThat(failure(a.send(b.advertised(), "x", bytes("x"))).kind()).isEqualTo(Kind.NOT_SENT);
-            log.awaitLine("it speaks TLS; configure tls(...)");
+            log.awaitLine("it speaks TLS and this node does not; configure TLS");
         }
     }
 
@@ -164,9 +164,8 @@ class TlsTransportTest extends TransportContract {
     void shouldSayWhatAFileShouldHaveBeen() throws IOException {
         Path old = Files.writeString(folder.resolve("old.key"), "-----BEGIN RSA PRIVATE KEY-----\nAA==\n");
         assertThatThrownBy(() -> Tls.pem(authority.path("node.pem"), old, authority.path("ca.pem")))
-                .hasMessageContaining("key must be a PEM file with -----BEGIN PRIVATE KEY-----")
-                .hasMessageContaining("BEGIN RSA PRIVATE KEY")
-                .hasMessageContaining("openssl pkcs8 -topk8");
+                .hasMessageContaining("key must be a complete PEM file")
+                .hasMessageContaining("END RSA PRIVATE KEY");
         assertThatThrownBy(() -> Tls.pem(authority.path("node.key"), old, authority.path("ca.pem")))
                 .hasMessageContaining("certificate must be a PEM file");
         char[] wrong = "wrong".toCharArray();

@@ -1,0 +1,173 @@
+package dev.confab.internal.gossip.transport;
+
+import dev.confab.gossip.wire.Address;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the failures between this node and others that point to a wrong setup, for as long as they repeat. A node that is merely down
+ * is not among them. Thread-safe.
+ */
+public final class ConnectionFailures {
+
+    /** A failure is over if it does not repeat within this time. Nodes try again every 10 s at least. */
+    static final Duration REPEAT_MAX = Duration.ofSeconds(12);
+
+    /** How long a peer must fail before it is this node's problem: longer than a mistyped command or a port scan tries. */
+    static final Duration PEER_PATIENCE = Duration.ofSeconds(15);
+
+    /** How long this node's handshakes must fail before they are a problem: a peer that stops may cut one off. */
+    static final Duration OWN_PATIENCE = Duration.ofMillis(100);
+
+    /** How long the first peer may take to connect back. */
+    static final Duration CONNECT_BACK_MAX = Duration.ofSeconds(2);
+
+    /** As {@link #REPEAT_MAX} for datagrams, which a node stops sending for a minute if none is answered. */
+    static final Duration DATAGRAM_REPEAT_MAX = Duration.ofMinutes(2);
+
+    static final int REMEMBERED_MAX = 64;
+    static final int NAMED_MAX = 3;
+
+    private final Address advertised;
+    private final LongSupplier nanoTime;
+    private final Recent handshakes = new Recent(OWN_PATIENCE, REPEAT_MAX);
+    private final Recent refusedPeers = new Recent(PEER_PATIENCE, REPEAT_MAX);
+    private final Recent unreachablePeers = new Recent(PEER_PATIENCE, REPEAT_MAX);
+    private final Recent wrongSecrets = new Recent(Duration.ZERO, DATAGRAM_REPEAT_MAX);
+    private final Map<Address, Integer> inboundByPeer = new HashMap<>();
+    private boolean hadInbound;
+    private @Nullable Address firstReached;
+    private long firstReachedNanos;
+
+    ConnectionFailures(Address advertised, LongSupplier nanoTime) {
+        this.advertised = advertised;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Why this node does not get in touch with the nodes that it reaches. */
+    public synchronized List<String> ofThisNode() {
+        List<String> texts = new ArrayList<>(handshakes.texts());
+        if (!hadInbound
+                && firstReached != null
+                && nanoTime.getAsLong() - firstReachedNanos >= CONNECT_BACK_MAX.toNanos()) {
+            texts.add("this node reached " + firstReached + ", but no node can connect back to it at " + advertised
+                    + "; set advertise to an address that the others reach, and open that port in the firewall");
+        }
+        return texts;
+    }
+
+    /** Why other nodes do not get in touch with this one. */
+    public synchronized List<String> ofPeers() {
+        List<String> texts = new ArrayList<>(refusedPeers.texts());
+        texts.addAll(unreachablePeers.texts());
+        texts.addAll(wrongSecrets.texts());
+        return texts;
+    }
+
+    synchronized void onDialled(Address to) {
+        handshakes.remove(to);
+        unreachablePeers.remove(to);
+        if (firstReached == null) {
+            firstReached = to;
+            firstReachedNanos = nanoTime.getAsLong();
+        }
+    }
+
+    /** The peer took the connection, and the handshake failed. */
+    synchronized void onHandshakeFailed(Address to, String reason) {
+        handshakes.add(to, reason);
+        onDialFailed(to, reason);
+    }
+
+    synchronized void onUnreachable(Address to, String reason) {
+        handshakes.remove(to);
+        onDialFailed(to, reason);
+    }
+
+    private void onDialFailed(Address to, String reason) {
+        if (to.equals(firstReached)) {
+            firstReached = null;
+        }
+        if (inboundByPeer.containsKey(to)) {
+            unreachablePeers.add(
+                    to,
+                    "the node that advertises " + to + " is connected to this one, which cannot connect back (" + reason
+                            + "); check advertise and the firewall of that node");
+        }
+    }
+
+    synchronized void onInboundOpened(Address peer) {
+        hadInbound = true;
+        inboundByPeer.merge(peer, 1, Integer::sum);
+    }
+
+    synchronized void onInboundClosed(Address peer) {
+        if (inboundByPeer.merge(peer, -1, Integer::sum) == 0) {
+            inboundByPeer.remove(peer);
+            unreachablePeers.remove(peer);
+            wrongSecrets.remove(peer);
+        }
+    }
+
+    synchronized void onInboundRefused(String host, String reason) {
+        refusedPeers.add(host, "connections from " + host + " keep failing: " + reason);
+    }
+
+    /** Anybody can send a datagram, so it counts only if a node of that address was let in. */
+    synchronized void onUnsealedDatagram(Address from) {
+        if (inboundByPeer.containsKey(from)) {
+            wrongSecrets.add(
+                    from,
+                    "the datagrams of " + from + " are not sealed with this node's cluster secret for " + advertised
+                            + "; give all nodes the same secret, and each the address that others know it by");
+        }
+    }
+
+    private record Failure(String text, long firstNanos, long lastNanos) {}
+
+    /** Failures of one kind, by peer. */
+    private final class Recent {
+
+        private final Map<Object, Failure> failures = new LinkedHashMap<>();
+        private final Duration patience;
+        private final Duration repeatMax;
+
+        Recent(Duration patience, Duration repeatMax) {
+            this.patience = patience;
+            this.repeatMax = repeatMax;
+        }
+
+        void add(Object peer, String text) {
+            forgetOld();
+            long now = nanoTime.getAsLong();
+            Failure before = failures.get(peer);
+            if (before != null || failures.size() < REMEMBERED_MAX) {
+                failures.put(peer, new Failure(text, before == null ? now : before.firstNanos(), now));
+            }
+        }
+
+        void remove(Object peer) {
+            failures.remove(peer);
+        }
+
+        List<String> texts() {
+            forgetOld();
+            return failures.values().stream()
+                    .filter(failure -> failure.lastNanos() - failure.firstNanos() >= patience.toNanos())
+                    .limit(NAMED_MAX)
+                    .map(Failure::text)
+                    .toList();
+        }
+
+        private void forgetOld() {
+            long now = nanoTime.getAsLong();
+            failures.values().removeIf(failure -> now - failure.lastNanos() > repeatMax.toNanos());
+        }
+    }
+}

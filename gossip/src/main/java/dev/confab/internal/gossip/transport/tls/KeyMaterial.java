@@ -1,0 +1,94 @@
+package dev.confab.internal.gossip.transport.tls;
+
+import dev.confab.gossip.wire.Address;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
+
+/** A node's private key, its certificate chain and the authorities that it trusts, as one reading of the files found them. Immutable. */
+public final class KeyMaterial {
+
+    private static final String PROTOCOL = "TLSv1.3";
+
+    private final PrivateKey key;
+    private final List<X509Certificate> chain;
+    private final boolean isPair;
+    private final Expiry expiry;
+    private final Authorities authorities;
+    private final SSLContext context;
+
+    /** Takes a chain that begins with the node's own certificate. */
+    KeyMaterial(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> authorities) {
+        this.key = key;
+        this.chain = List.copyOf(chain);
+        this.isPair = PrivateKeys.belongsTo(key, chain.get(0));
+        this.expiry = new Expiry(chain, authorities);
+        try {
+            this.authorities = new Authorities(authorities);
+            this.context = SSLContext.getInstance(PROTOCOL);
+            context.init(
+                    new KeyManager[] {new SingleKeyManager(key, this.chain)},
+                    new TrustManager[] {this.authorities},
+                    null);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalArgumentException("cannot set up " + PROTOCOL + ": " + e.getMessage(), e);
+        }
+    }
+
+    public PrivateKey key() {
+        return key;
+    }
+
+    /** The node's own certificate. */
+    public X509Certificate certificate() {
+        return chain.get(0);
+    }
+
+    public Expiry expiry() {
+        return expiry;
+    }
+
+    /** For a connection that another node opened. */
+    public SSLEngine serverEngine() {
+        SSLEngine engine = context.createSSLEngine();
+        engine.setUseClientMode(false);
+        engine.setNeedClientAuth(true);
+        engine.setEnabledProtocols(new String[] {PROTOCOL});
+        return engine;
+    }
+
+    /** For a connection to that address. Host names are not checked: the authority decides who belongs to the cluster. */
+    public SSLEngine clientEngine(Address to) {
+        SSLEngine engine = context.createSSLEngine(to.host(), to.port());
+        engine.setUseClientMode(true);
+        engine.setEnabledProtocols(new String[] {PROTOCOL});
+        return engine;
+    }
+
+    /** Why no peer accepts the certificate at that time. The text follows the word "certificate". */
+    Optional<String> fault(Instant now) {
+        return isPair
+                ? CertificateText.outOfDate(certificate(), now)
+                : Optional.of(CertificateText.name(certificate()) + " does not match the private key, or Java cannot"
+                        + " sign with that key");
+    }
+
+    /** Why a peer with the same authorities refuses the certificate; one with others may accept it. The text is as of {@link #fault}. */
+    Optional<String> distrust() {
+        try {
+            authorities.checkClientTrusted(chain.toArray(X509Certificate[]::new), key.getAlgorithm());
+            return Optional.empty();
+        } catch (CertificateException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package dev.confab.internal.gossip.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.confab.gossip.transport.ClusterSecret;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.transport.tls.KeyMaterial;
+import dev.confab.internal.gossip.transport.tls.NodeCertificates;
+import dev.confab.internal.gossip.transport.tls.OpenSsl;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Both ends of a connection name the cause of its failure. A side is written as its certificate, key and authority. */
+final class HandshakeFailureTest {
+
+    private static final Duration LONG = Duration.ofSeconds(20);
+
+    @TempDir
+    static Path folder;
+
+    private static OpenSsl openssl;
+
+    @BeforeAll
+    static void makeCertificates() {
+        openssl = new OpenSsl(folder)
+                .authority("ca", "ca", -9, 100)
+                .authority("other", "other", -9, 100)
+                .node("good", "ca", -1, 100)
+                .node("expired", "ca", -9, -1)
+                .node("early", "ca", 1, 100)
+                .node("foreign", "other", -1, 100);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            expired expired ca | good good ca       | this node's certificate: CN=expired expired | its certificate CN=expired expired
+            early early ca     | good good ca       | CN=early is not valid before     | CN=early is not valid before
+            foreign foreign ca | good good ca       | CN=foreign is signed by CN=other | signed by CN=other, but this node trusts CN=ca
+            good early ca      | good good ca       | does not match the private key   | does not match its private key
+            good good ca       | expired expired ca | its certificate CN=expired expired | this node's certificate: CN=expired expired
+            good good ca       | early early ca     | CN=early is not valid before     | CN=early is not valid before
+            good good other    | good good ca       | but this node trusts CN=other    | refused this node's certificate: CN=good
+            good good ca       | good early ca      | does not match its private key   | does not match the private key
+            none               | good good ca       | configure TLS on both sides      | it does not speak TLS
+            good good ca       | none               | it does not speak TLS            | it speaks TLS and this node does not
+            """)
+    void shouldNameTheCauseOnBothEnds(String dialler, String listener, String diallerSays, String listenerSays) {
+        try (LogCapture log = new LogCapture();
+                Transport a = start("a", dialler);
+                Transport b = start("b", listener)) {
+            assertThat(send(a, b)).failsWithin(LONG);
+
+            await().untilAsserted(() -> assertThat(a.failures().orElseThrow().ofThisNode())
+                    .singleElement()
+                    .asString()
+                    .contains(b.advertised().toString(), diallerSays));
+            assertThat(log.lines())
+                    .anySatisfy(line -> assertThat(line).contains("[b] rejected a connection", listenerSays));
+        }
+    }
+
+    /** Proves too that a peer of the removed authority cannot resume its TLS session. */
+    @Test
+    void shouldUseANewAuthorityForNewConnectionsAndKeepOpenOnes() {
+        openssl.write("both.pem", openssl.read("ca.pem", "other.pem"));
+        openssl.write("bundle.pem", openssl.read("both.pem"));
+        try (Transport a = start("a", "foreign foreign both");
+                Transport b = start("b", "good good bundle")) {
+            b.onRequest("echo", (from, payload) -> CompletableFuture.completedFuture(payload));
+            assertThat(a.request(b.advertised(), "echo", new byte[0], LONG)).succeedsWithin(LONG);
+            NodeCertificates certificates = b.certificates().orElseThrow();
+            KeyMaterial before = certificates.current();
+
+            openssl.write("bundle.pem", openssl.read("ca.pem"));
+            await().until(() -> !certificates.current().equals(before));
+
+            assertThat(a.request(b.advertised(), "echo", new byte[0], LONG)).succeedsWithin(LONG);
+            a.disconnect(b.advertised());
+            assertThat(send(a, b)).failsWithin(LONG);
+        }
+    }
+
+    @Test
+    void shouldNameAPeerWithAnotherSecret() {
+        try (Transport a = startWithSecret("a");
+                Transport b = startWithSecret("b")) {
+            assertThat(send(a, b)).succeedsWithin(LONG);
+
+            await().untilAsserted(() -> {
+                assertThat(a.sendDatagram(b.advertised(), "x", new byte[0])).isTrue();
+                assertThat(b.failures().orElseThrow().ofPeers())
+                        .singleElement()
+                        .asString()
+                        .contains(a.advertised().toString(), "cluster secret");
+            });
+        }
+    }
+
+    private static CompletableFuture<Void> send(Transport from, Transport to) {
+        return from.send(to.advertised(), "x", new byte[0]);
+    }
+
+    private static Transport startWithSecret(String node) {
+        ClusterSecret secret = ClusterSecret.fromFile(openssl.write("secret", node.repeat(32)));
+        return NettyTransport.start(
+                TransportOptions.builder("shop", PeerId.of(node)).secret(secret).build());
+    }
+
+    private static Transport start(String node, String side) {
+        TransportOptions.Builder options = TransportOptions.builder("shop", PeerId.of(node));
+        String[] files = side.split(" ", -1);
+        if (files.length > 1) {
+            options.tls(openssl.tls(files[0], files[1], files[2]));
+        }
+        return NettyTransport.start(options.build());
+    }
+}
