@@ -220,7 +220,7 @@ public final class ConfabOptions {
             return this;
         }
 
-        /** Protects all connections with TLS 1.3, certificates required on both sides; needs Netty 4.1.112 or later. */
+        /** Protects all connections with TLS 1.3, certificates required on both sides. Renewed files are used without a restart. */
         public Builder tls(Tls value) {
             this.tls = Objects.requireNonNull(value, "tls");
             return this;

@@ -3,6 +3,7 @@ package dev.confab.metrics;
 import dev.confab.gossip.membership.MemberState;
 import dev.confab.internal.concurrent.CallTotals;
 import dev.confab.internal.gossip.transport.Rejections;
+import dev.confab.internal.gossip.transport.tls.Expiry;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.write.WriteTotals;
 import dev.confab.metrics.Metric.Sample;
@@ -32,6 +33,7 @@ final class MetricList {
         list.addWrites(node.writeTotals());
         list.addConfiguration(values);
         list.addProblems(values);
+        list.addCertificates(values);
         return List.copyOf(list.metrics);
     }
 
@@ -139,6 +141,24 @@ final class MetricList {
                 "reason",
                 Rejections.Reason.values(),
                 values::rejections);
+    }
+
+    private void addCertificates(NodeValues values) {
+        metrics.add(new Metric(
+                "confab_certificate_expiry_seconds",
+                Metric.Type.GAUGE,
+                "Time until this node's certificate ends, or the first of its authorities; +Inf without TLS.",
+                List.of(
+                        new Sample(Map.of("kind", "node"), () -> values.secondsUntil(Expiry::ofCertificate)),
+                        new Sample(Map.of("kind", "authority"), () -> values.secondsUntil(Expiry::ofAuthorities)))));
+        gauge(
+                "confab_certificate_expiring",
+                "Whether one of them is in the last tenth of its life and within 14 days of its end, or past it.",
+                () -> number(values.isCertificateExpiring()));
+        gauge(
+                "confab_certificate_renewal_failing",
+                "Whether the TLS files have changed and cannot be used.",
+                () -> number(values.isRenewalFailing()));
     }
 
     private static double number(boolean fact) {

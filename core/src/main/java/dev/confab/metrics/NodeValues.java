@@ -6,6 +6,8 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.CallTotals;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.transport.Rejections;
+import dev.confab.internal.gossip.transport.tls.Expiry;
+import dev.confab.internal.gossip.transport.tls.NodeCertificates;
 import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.ScheduleIndex;
@@ -17,7 +19,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /** Reads the present values of the metrics from a node, which may be closed. Thread-safe. */
@@ -125,6 +129,30 @@ record NodeValues(Node node) {
 
     double rejections(Rejections.Reason reason) {
         return node.rejections().getOrDefault(reason.label(), 0L);
+    }
+
+    /** Negative after the end. In whole seconds, for the nanoseconds until the year 9999 do not fit a long. */
+    double secondsUntil(Function<Expiry, Instant> end) {
+        return expiry().map(end)
+                .map(time -> (double) Duration.between(Instant.now(), time).toSeconds())
+                .orElse(Double.POSITIVE_INFINITY);
+    }
+
+    boolean isCertificateExpiring() {
+        return expiry().filter(expiry -> expiry.isNear(Instant.now())).isPresent();
+    }
+
+    boolean isRenewalFailing() {
+        return node.nodeHealth()
+                .certificates()
+                .filter(NodeCertificates::isRenewalFailing)
+                .isPresent();
+    }
+
+    private Optional<Expiry> expiry() {
+        return node.nodeHealth()
+                .certificates()
+                .map(certificates -> certificates.current().expiry());
     }
 
     private static double seconds(Duration duration) {

@@ -93,7 +93,10 @@ record Connection(ConfabOptions options, List<String> seeds, Duration timeout) {
         try {
             confab.awaitReady(timeout);
         } catch (IllegalStateException e) {
-            String problem = confab.status().problem().orElse("check that it runs and can be reached from here");
+            String cause = String.valueOf(e.getMessage()).replaceFirst("^node \\S+ is not ready after \\S+ ", "");
+            String problem = confab.status().problem().isPresent()
+                    ? cause
+                    : ("check that it runs and can be reached from here; " + cause);
             throw new NotJoinedException(
                     "no cluster let this command in at " + String.join(", ", seeds) + " within " + timeout.toMillis()
                             + " ms: " + problem,

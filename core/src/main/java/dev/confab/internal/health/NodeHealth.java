@@ -3,6 +3,8 @@ package dev.confab.internal.health;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.Steppable;
+import dev.confab.internal.gossip.transport.Transport;
+import dev.confab.internal.gossip.transport.tls.NodeCertificates;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.Readiness;
@@ -13,6 +15,8 @@ import dev.confab.runtime.ConnectionListener;
 import dev.confab.watch.Subscription;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -30,6 +34,7 @@ public final class NodeHealth implements Steppable {
     private final ViewFreshness viewFreshness;
     private final OtherMembers others;
     private final SeedContacts contacts;
+    private final Transport transport;
     private final StartupRefresh startupRefresh;
     private final StaleViewProblem staleView = new StaleViewProblem(this::isServingStale, System::nanoTime);
     private final ClusterProblem clusterProblem =
@@ -42,7 +47,8 @@ public final class NodeHealth implements Steppable {
             VoterLifecycle voterLifecycle,
             Readiness readiness,
             ConnectionMonitor connection,
-            SeedContacts contacts) {
+            SeedContacts contacts,
+            Transport transport) {
         this.options = options;
         this.local = local;
         this.gossip = gossip;
@@ -53,6 +59,8 @@ public final class NodeHealth implements Steppable {
                 new ViewFreshness(local.replica(), gossip.viewAge()::nanos, local::isShowingBundle, System::nanoTime);
         this.others = new OtherMembers(options.node());
         this.contacts = contacts;
+        this.transport = transport;
+        readiness.explainWith(this::networkProblems);
         this.startupRefresh = new StartupRefresh(
                 options.node().name(),
                 local.replica(),
@@ -96,10 +104,37 @@ public final class NodeHealth implements Steppable {
         return voterLifecycle.shortage();
     }
 
-    /** What is wrong with the cluster, {@link #voterShortage} and {@link #silentSeeds} included; absent while nothing is. */
+    /** This node's present key and certificates; absent without TLS. */
+    public Optional<NodeCertificates> certificates() {
+        return transport.certificates();
+    }
+
+    /**
+     * What is wrong with certificates and connections. This node's own failed attempts count only while it is not live: the address of a
+     * node that is gone may belong to anybody by now.
+     */
+    public List<String> networkProblems() {
+        List<String> problems = new ArrayList<>();
+        certificates().ifPresent(certificates -> problems.addAll(certificates.problems()));
+        transport
+                .failures()
+                .filter(failures -> connection() != Connection.CLOSED)
+                .ifPresent(failures -> {
+                    if (!readiness.isReady() || !isLive()) {
+                        problems.addAll(failures.ofThisNode());
+                    }
+                    problems.addAll(failures.ofPeers());
+                });
+        return problems;
+    }
+
+    /** What is wrong with the cluster, with {@link #networkProblems}, {@link #voterShortage} and {@link #silentSeeds}; absent if nothing. */
     public Optional<String> clusterProblem() {
-        return Stream.concat(voterShortage().stream(), clusterProblem.text().stream())
+        Optional<String> cluster = Stream.concat(voterShortage().stream(), clusterProblem.text().stream())
                 .reduce((voters, other) -> voters + "; " + other);
+        Stream<String> network =
+                networkProblems().stream().filter(problem -> !cluster.orElse("").contains(problem));
+        return Stream.concat(cluster.stream(), network).reduce((first, next) -> first + "; " + next);
     }
 
     /** How this node stands to its cluster. */

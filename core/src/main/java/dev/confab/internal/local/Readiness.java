@@ -2,12 +2,14 @@ package dev.confab.internal.local;
 
 import dev.confab.internal.text.Log;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Whether a node has a configuration to serve, what it waits for if not, and what went wrong for good. Thread-safe. */
@@ -22,6 +24,7 @@ public final class Readiness {
     private final CompletableFuture<Void> first = new CompletableFuture<>();
     private final PeerRejections peerRejections;
     private volatile Supplier<String> waitingFor = () -> FIRST_STATE;
+    private volatile Supplier<List<String>> causes = List::of;
     private volatile @Nullable String failure;
 
     public Readiness(String node, PeerRejections peerRejections) {
@@ -36,6 +39,11 @@ public final class Readiness {
     /** @param what asked whenever the text is needed, on any thread */
     public void waitsFor(Supplier<String> what) {
         waitingFor = what;
+    }
+
+    /** Adds those causes to whatever the node waits for; they are asked for on any thread. */
+    public void explainWith(Supplier<List<String>> causes) {
+        this.causes = causes;
     }
 
     public void ready() {
@@ -85,13 +93,11 @@ public final class Readiness {
         }
     }
 
-    /** What a node that is not ready waits for, and who turns it away. */
+    /** What a node that is not ready waits for, who turns it away, and what else keeps it out. */
     public String waiting() {
-        String waits = waitingFor.get(); // may name the refusal already
-        return peerRejections
-                .standing()
-                .filter(refusal -> !waits.contains(refusal))
-                .map(refusal -> waits + "; " + refusal)
-                .orElse(waits);
+        String waits = waitingFor.get(); // may name a cause already
+        return Stream.concat(peerRejections.standing().stream(), causes.get().stream())
+                .filter(cause -> !waits.contains(cause))
+                .reduce(waits, (text, cause) -> text + "; " + cause);
     }
 }

@@ -181,7 +181,8 @@ public final class Node implements AutoCloseable {
         this.tokens = new TokenBarrier(replica, catchUp, threads, rollouts::allShown);
         VoterChangeNotifier voterChangeNotifier = new VoterChangeNotifier(name, peerWatches, gossip::addressOf);
         this.voterLifecycle = new VoterLifecycle(context, commitPublisher, voterChangeNotifier);
-        this.nodeHealth = new NodeHealth(options, local, gossip, voterLifecycle, readiness, connection, contacts);
+        this.nodeHealth =
+                new NodeHealth(options, local, gossip, voterLifecycle, readiness, connection, contacts, transport);
         this.voterProtocol = new VoterProtocol(
                 context,
                 voterLifecycle,
