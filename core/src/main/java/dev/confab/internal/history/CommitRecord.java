@@ -10,9 +10,12 @@ import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.CommitCodec;
 import dev.confab.model.VersionedValue;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +52,7 @@ public record CommitRecord(Commit commit, List<@Nullable VersionedValue> replace
 
     /** Throws {@link MalformedException} where the bytes are not those of a recorded commit. */
     static CommitRecord decode(byte[] bytes) {
-        WireReader reader = reader(bytes);
+        WireReader reader = afterFormat(WireReader.of(bytes));
         Commit commit = CommitCodec.decode(reader.readBytes(reader.remaining()));
         List<@Nullable VersionedValue> replaced =
                 new ArrayList<>(commit.changes().size());
@@ -62,14 +65,29 @@ public record CommitRecord(Commit commit, List<@Nullable VersionedValue> replace
 
     /** The head alone, without the rest. */
     static Head head(byte[] bytes) {
-        WireReader reader = reader(bytes);
+        WireReader reader = afterFormat(WireReader.of(bytes));
         reader.readCount(Integer.MAX_VALUE);
         reader.readByte(); // the commit's own format
         return HeadCodec.read(reader);
     }
 
-    private static WireReader reader(byte[] bytes) {
-        WireReader reader = WireReader.of(bytes);
+    /**
+     * Passes each change with the value that it replaced to the action, and returns the commit without changes. The replaced values follow
+     * all changes, so this takes two readers of the same record.
+     */
+    static Commit scan(WireReader changes, WireReader replaced, BiConsumer<Change, Optional<String>> action)
+            throws IOException {
+        afterFormat(changes).readCount(Integer.MAX_VALUE);
+        int commitBytes = afterFormat(replaced).readCount(replaced.remaining());
+        replaced.asStream().skipNBytes(commitBytes);
+        return CommitCodec.scan(
+                changes,
+                change -> action.accept(
+                        change,
+                        replaced.readBoolean() ? Optional.of(readValue(replaced).value()) : Optional.empty()));
+    }
+
+    private static WireReader afterFormat(WireReader reader) {
         int format = reader.readByte();
         if (format != FORMAT) {
             throw new MalformedException("a recorded commit of format " + FORMAT + " was expected, format " + format

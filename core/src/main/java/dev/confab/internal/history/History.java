@@ -1,6 +1,8 @@
 package dev.confab.internal.history;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.history.AuditChange;
+import dev.confab.history.AuditEntry;
 import dev.confab.history.AuditPage;
 import dev.confab.history.HistoryGoneException;
 import dev.confab.history.HistoryOptions;
@@ -34,6 +36,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -321,6 +324,25 @@ public final class History implements ReplicaObserver, AutoCloseable {
      */
     public AuditPage audit(HistoryRange range) {
         return reads.audit(range);
+    }
+
+    /** Returns the last commits of all namespaces, newest first, without reading them. */
+    public List<CommitStamp> lastCommits(int max) {
+        return reads.lastCommits(max);
+    }
+
+    /**
+     * Passes the changes of that commit to the action one by one, without holding them in memory.
+     *
+     * @return its audit entry without changes; empty if the commit was dropped meanwhile
+     */
+    public Optional<AuditEntry> scan(CommitStamp commit, Consumer<AuditChange> action) {
+        return reads.scan(commit, action);
+    }
+
+    /** Returns the requests that were refused at that revision or later, newest first. */
+    public List<AuditEntry> refusalsSince(long revision) {
+        return rejectedRequests.between(revision - 1, Long.MAX_VALUE);
     }
 
     /**

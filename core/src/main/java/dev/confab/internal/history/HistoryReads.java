@@ -1,5 +1,6 @@
 package dev.confab.internal.history;
 
+import dev.confab.history.AuditChange;
 import dev.confab.history.AuditEntry;
 import dev.confab.history.AuditPage;
 import dev.confab.history.HistoryPage;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -117,6 +119,24 @@ final class HistoryReads {
             entries.sort(AuditEntries.NEWEST_FIRST);
             return new AuditPage(entries, part.next(), found.oldest());
         });
+    }
+
+    List<CommitStamp> lastCommits(int max) {
+        return history.look(historyState -> historyState.index().newestFirst(HistoryRange.last(max)).stream()
+                .limit(max)
+                .map(revision -> new CommitStamp(revision, historyState.index().millisOf(revision)))
+                .toList());
+    }
+
+    Optional<AuditEntry> scan(CommitStamp commit, Consumer<AuditChange> action) {
+        return read(STORE, unused -> RecordScan.scan(history.look(state -> body(state.index(), commit)), action));
+    }
+
+    private static RecordLocation body(HistoryIndex index, CommitStamp commit) {
+        long revision = commit.revision();
+        boolean isKept =
+                revision > index.base() && revision <= index.last() && index.millisOf(revision) == commit.timeMillis();
+        return isKept ? index.body(revision) : RecordLocation.NONE;
     }
 
     private record OfStore(long oldest, List<Long> revisions) {

@@ -210,19 +210,40 @@ final class SegmentFile {
     /** The bytes of a body, with their checksum compared. */
     static byte[] body(FileChannel in, RecordLocation.Filed filed) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + filed.length());
-        long position = filed.offset() - Integer.BYTES;
+        fill(bytes, in, filed.offset() - Integer.BYTES, filed);
+        byte[] body = Arrays.copyOfRange(bytes.array(), Integer.BYTES, bytes.capacity());
+        requireChecksum(bytes.getInt(0), checksum(body, 0, body.length), filed);
+        return body;
+    }
+
+    /** Checks a record's checksum without holding the record in memory. */
+    static void verify(FileChannel in, RecordLocation.Filed filed) throws IOException {
+        ByteBuffer piece = ByteBuffer.allocate(1 << 16);
+        fill(piece.limit(Integer.BYTES), in, filed.offset() - Integer.BYTES, filed);
+        int expected = piece.getInt(0);
+        CRC32 crc = new CRC32();
+        for (int done = 0; done < filed.length(); done += piece.limit()) {
+            piece.clear().limit(Math.min(piece.capacity(), filed.length() - done));
+            fill(piece, in, (long) filed.offset() + done, filed);
+            crc.update(piece.flip());
+        }
+        requireChecksum(expected, (int) crc.getValue(), filed);
+    }
+
+    private static void fill(ByteBuffer bytes, FileChannel in, long position, RecordLocation.Filed filed)
+            throws IOException {
         while (bytes.hasRemaining()) {
-            int read = in.read(bytes, position + bytes.position());
-            if (read < 0) {
+            if (in.read(bytes, position + bytes.position()) < 0) {
                 throw new IOException(filed.file() + " ends within a record; the history on this disk is damaged");
             }
         }
-        byte[] body = Arrays.copyOfRange(bytes.array(), Integer.BYTES, bytes.capacity());
-        if (bytes.getInt(0) != checksum(body, 0, body.length)) {
+    }
+
+    private static void requireChecksum(int expected, int found, RecordLocation.Filed filed) throws IOException {
+        if (expected != found) {
             throw new IOException(filed.file() + " has a damaged record at " + filed.offset()
                     + "; check that disk, ask another node");
         }
-        return body;
     }
 
     private static int checksum(byte[] bytes, int from, int length) {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Describes rollouts by what this node knows; asks nobody. Thread-safe. */
@@ -36,6 +37,11 @@ public final class RolloutStatuses {
 
     /** At most so many: the open ones, then the ended ones, each with the latest change first. */
     public List<RolloutStatus> latest(int max) {
+        return latest(max, status -> status);
+    }
+
+    /** As {@link #latest(int)}, but keeps only a summary of each: a status holds all values of its rollout. */
+    public <T> List<T> latest(int max, Function<RolloutStatus, T> summary) {
         State state = replica.state();
         return Stream.concat(Rollouts.open(state).stream(), Rollouts.ended(state).stream())
                 .sorted(Comparator.comparing(
@@ -43,7 +49,7 @@ public final class RolloutStatuses {
                         .thenComparingLong(RolloutRecord::revision)
                         .reversed())
                 .limit(max)
-                .map(rollout -> status(state, rollout))
+                .map(rollout -> summary.apply(status(state, rollout)))
                 .toList();
     }
 

@@ -91,7 +91,7 @@ public final class EntryTable {
     }
 
     /** Without an object for each. */
-    void forEachKey(Consumer<? super String> action) {
+    public void forEachKey(Consumer<? super String> action) {
         for (EntryChunk chunk : chunks) {
             for (int at = 0; at < chunk.size(); at++) {
                 action.accept(chunk.key(at));

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +51,19 @@ public final class ScheduleIndex {
 
     /** Returns all that is pending, what is due first first. */
     public static List<Pending> pending(State state) {
+        return pending(state, Integer.MAX_VALUE);
+    }
+
+    /** Returns the first of them, without holding the others in memory. */
+    public static List<Pending> pending(State state, int max) {
+        TreeSet<Line> first = new TreeSet<>(FIRST_DUE);
+        forEach(state, (name, key, value) -> {
+            if (first.add(new Line(name, key, value, dueOf(value))) && first.size() > max) {
+                first.pollLast();
+            }
+        });
         List<Pending> pending = new ArrayList<>();
-        for (Line line : sorted(lines(state))) {
+        for (Line line : first) {
             Pending read = line.read();
             if (read != null) {
                 pending.add(read);
@@ -61,7 +73,7 @@ public final class ScheduleIndex {
     }
 
     /** How many there are. */
-    static long size(State state) {
+    public static long size(State state) {
         long[] size = new long[1];
         state.namespaces()
                 .forEach((name, namespace) -> size[0] += SystemNamespaces.isPending(name) ? namespace.size() : 0);

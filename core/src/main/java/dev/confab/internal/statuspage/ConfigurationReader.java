@@ -3,10 +3,10 @@ package dev.confab.internal.statuspage;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.statuspage.KeyPages.Slice;
 import dev.confab.internal.statuspage.StatusReport.Configuration;
 import dev.confab.internal.statuspage.StatusReport.KeyValue;
 import dev.confab.internal.statuspage.StatusReport.NamespaceKeys;
-import dev.confab.internal.text.Passwords;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,49 +23,65 @@ final class ConfigurationReader {
     static final int KEYS_MAX = 200;
 
     private final State state;
-    private final SortedKeys sortedKeys;
+    private final KeyPages keyPages;
     private final boolean hasValues;
 
-    /** @param hasValues whether values are shown, but for secrets */
-    ConfigurationReader(State state, SortedKeys sortedKeys, boolean hasValues) {
+    /** Values are shown if {@code hasValues}, except for secrets. */
+    ConfigurationReader(State state, KeyPages keyPages, boolean hasValues) {
         this.state = state;
-        this.sortedKeys = sortedKeys;
+        this.keyPages = keyPages;
         this.hasValues = hasValues;
     }
 
-    Configuration read(PageQuery query) {
+    /** Lists namespaces whose keys were all removed only if {@code hasEmptied}. */
+    Configuration read(PageQuery query, boolean hasEmptied) {
         List<String> names = state.namespaceNames().stream()
                 .filter(name -> !SystemNamespaces.isReserved(name))
+                .filter(name -> hasEmptied || state.namespace(name).size() > 0)
                 .toList();
-        return query.namespace() == null
-                ? all(names, query.page())
-                : one(names.size(), query.namespace(), query.page());
+        String name = query.namespace();
+        return name == null ? all(names, query) : one(names.size(), name, query);
     }
 
-    private Configuration all(List<String> names, int page) {
-        List<NamespaceKeys> shown = names.stream()
-                .skip((long) page * NAMESPACES_MAX)
+    private Configuration all(List<String> names, PageQuery query) {
+        Search search = Search.of(names, state::namespace, query.search(), Search.KEYS_MAX);
+        long skipped = (long) query.page() * NAMESPACES_MAX;
+        List<NamespaceKeys> shown = search.found().stream()
+                .skip(skipped)
                 .limit(NAMESPACES_MAX)
-                .map(name -> keys(name, 0, KEYS_SHOWN))
+                .map(name -> keys(
+                        name, new Slice(Search.matches(name, query.search()) ? "" : query.search(), 0, KEYS_SHOWN)))
                 .toList();
-        return new Configuration(names.size(), page, (page + 1L) * NAMESPACES_MAX >= names.size(), shown);
+        boolean isLast = skipped + NAMESPACES_MAX >= search.found().size();
+        return new Configuration(names.size(), query.page(), isLast, shown, note(search, query));
     }
 
-    private Configuration one(int count, String name, int page) {
-        NamespaceKeys keys = keys(name, page, KEYS_MAX);
-        return new Configuration(count, page, (page + 1L) * KEYS_MAX >= keys.size(), List.of(keys));
+    private static @Nullable String note(Search search, PageQuery query) {
+        if (search.unsearched() > 0) {
+            return "A search looks at " + Search.KEYS_MAX + " keys at most. Namespaces whose keys it left out: "
+                    + search.unsearched() + ". Open a namespace to search it, or use confab find.";
+        }
+        return search.found().isEmpty() && !query.search().isEmpty() ? "No namespace or key contains this text." : null;
     }
 
-    private NamespaceKeys keys(String name, int page, int perPage) {
+    private Configuration one(int count, String name, PageQuery query) {
+        long skipped = (long) query.page() * KEYS_MAX;
+        NamespaceKeys keys = keys(name, new Slice(query.search(), skipped, KEYS_MAX));
+        return new Configuration(count, query.page(), skipped + KEYS_MAX >= keys.listed(), List.of(keys), null);
+    }
+
+    private NamespaceKeys keys(String name, Slice slice) {
         Namespace namespace = SystemNamespaces.isReserved(name) ? State.EMPTY.namespace(name) : state.namespace(name);
-        List<KeyValue> keys = sortedKeys.page(namespace, page, perPage).stream()
+        KeyPages.Page page = keyPages.page(namespace, slice);
+        List<KeyValue> keys = page.keys().stream()
                 .map(key -> new KeyValue(Excerpt.of(key), value(namespace, key)))
                 .toList();
-        return new NamespaceKeys(name, namespace.size(), namespace.revision(), keys);
+        Integer matches = slice.search().isEmpty() ? null : page.matches();
+        return new NamespaceKeys(name, namespace.size(), namespace.revision(), keys, matches);
     }
 
     private @Nullable String value(Namespace namespace, String key) {
         String value = hasValues ? namespace.value(key) : null;
-        return value == null ? null : Excerpt.of(Passwords.shown(key, value));
+        return value == null ? null : Excerpt.ofValue(key, value, Excerpt.CHARS_MAX);
     }
 }

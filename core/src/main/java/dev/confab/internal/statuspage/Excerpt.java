@@ -1,22 +1,52 @@
 package dev.confab.internal.statuspage;
 
+import dev.confab.internal.text.Passwords;
+import dev.confab.internal.text.SecretNames;
+import java.util.Arrays;
+
 /** The beginning of a text that may be very long. */
 final class Excerpt {
 
-    private static final int CHARS_MAX = 300;
+    static final int CHARS_MAX = 300;
+
+    /** How much of a value is searched for passwords. The rest is never shown. */
+    private static final int MASKED_CHARS_MAX = 2_000;
 
     private Excerpt() {}
 
     /** Returns the text, cut with a note of how much is missing if it is long. */
     static String of(String text) {
-        return of(text, CHARS_MAX);
+        return cut(text, CHARS_MAX, 0);
     }
 
-    static String of(String text, int charsMax) {
-        if (text.length() <= charsMax) {
+    /** Returns the beginning of a value without its secrets. */
+    static String ofValue(String key, String value, int charsMax) {
+        if (value.length() <= MASKED_CHARS_MAX || SecretNames.isHiddenInText(key)) {
+            return cut(Passwords.shown(key, value), charsMax, 0);
+        }
+        String masked = Passwords.masked(value.substring(0, MASKED_CHARS_MAX) + "…");
+        String beginning = masked.endsWith("…") ? masked.substring(0, masked.length() - 1) : masked;
+        return cut(beginning, charsMax, value.length() - MASKED_CHARS_MAX);
+    }
+
+    /** Returns the beginning of a refusal without secrets. Voters hide fewer of the values that they quote than the page does. */
+    static String ofRefusal(String refusal) {
+        boolean namesSecret = Arrays.stream(refusal.split("\\s+", -1)).anyMatch(SecretNames::isHiddenInText);
+        return of(Passwords.masked(namesSecret ? withoutValues(refusal) : refusal));
+    }
+
+    /** Returns a refusal up to the first value that it quotes. */
+    static String withoutValues(String refusal) {
+        int value = refusal.indexOf(", was \"");
+        return value < 0 ? refusal : refusal.substring(0, value) + ", was " + Passwords.HIDDEN;
+    }
+
+    private static String cut(String text, int charsMax, int dropped) {
+        int end = Math.min(text.length(), charsMax);
+        if (end == text.length() && dropped == 0) {
             return text;
         }
-        int end = Character.isHighSurrogate(text.charAt(charsMax - 1)) ? charsMax - 1 : charsMax;
-        return text.substring(0, end) + "… (" + (text.length() - end) + " more characters)";
+        end -= Character.isHighSurrogate(text.charAt(end - 1)) ? 1 : 0;
+        return text.substring(0, end) + "… (" + (text.length() - end + dropped) + " more characters)";
     }
 }

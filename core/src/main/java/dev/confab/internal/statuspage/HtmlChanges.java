@@ -44,6 +44,9 @@ final class HtmlChanges {
         }
         addKeys(change.keys(), change.keyCount());
         change.undo().forEach(command -> html.add("<p class=\"undo\">Undo: <code>{}</code></p>", command));
+        if (change.undoNote() != null) {
+            html.add("<p class=\"undo bad\">{}</p>", change.undoNote());
+        }
         html.add("</li>");
     }
 

@@ -65,7 +65,8 @@ final class HtmlFleet {
     }
 
     private void addVoters() {
-        html.add("<section id=\"voters\"><h2>Voters</h2><table><tr><th>Node<th>State<th>Last heard<th>Revision</tr>");
+        html.add(
+                "<section id=\"voters\"><h2>Voters</h2><table class=\"voters\"><tr><th>Node<th>State<th>Last heard<th>Revision</tr>");
         for (Voter voter : report.voters()) {
             boolean isSelf = voter.node().equals(report.self().node());
             html.add(

@@ -7,6 +7,8 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -16,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /** An HTTP/1.1 server with one thread of its own for all connections. A request that waits for its answer holds no thread. Thread-safe. */
@@ -25,6 +28,8 @@ final class HttpListener {
     private static final long CLOSE_MILLIS_MAX = 1_000;
 
     private final EventLoopGroup group;
+    private final ChannelGroup channels;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
     private final ChannelFuture bound;
     private volatile Function<PageRequest, CompletableFuture<PageResponse>> handler =
             request -> CompletableFuture.completedFuture(PageResponse.line(503, "this node is starting"));
@@ -33,6 +38,7 @@ final class HttpListener {
     private HttpListener(InetSocketAddress address, Duration timeout) {
         HttpConnections connections = new HttpConnections();
         this.group = new NioEventLoopGroup(1, new DefaultThreadFactory("confab-status-page-io", true));
+        this.channels = new DefaultChannelGroup(group.next(), true);
         this.bound = new ServerBootstrap()
                 .group(group)
                 .channel(NioServerSocketChannel.class)
@@ -42,6 +48,7 @@ final class HttpListener {
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
+                        channels.add(channel);
                         HttpMessages.addCodec(channel.pipeline());
                         channel.pipeline()
                                 .addLast(new HttpConnection(
@@ -81,6 +88,18 @@ final class HttpListener {
 
     /** Closes the port and all connections, and waits for that. Idempotent. */
     void close() {
+        if (isClosed.compareAndSet(false, true)) {
+            group.execute(this::closeChannels);
+        }
         group.shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS).awaitUninterruptibly(CLOSE_MILLIS_MAX);
+    }
+
+    /** An event loop that shuts down while it is busy can leave its channels open. */
+    @SuppressWarnings("FutureReturnValueIgnored") // on their own loop, channels close at once
+    private void closeChannels() {
+        if (bound.isSuccess()) {
+            bound.channel().close();
+        }
+        channels.close();
     }
 }

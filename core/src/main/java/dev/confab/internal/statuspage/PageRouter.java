@@ -81,8 +81,9 @@ final class PageRouter {
         } catch (IllegalArgumentException e) {
             return PageResponse.line(400, "cannot be read: " + e.getMessage());
         }
-        StatusReport report = reports.read(query, request.isLocal());
-        if (request.path().equals(JSON)) {
+        boolean isJson = request.path().equals(JSON);
+        StatusReport report = reports.read(query, request.isLocal(), isJson);
+        if (isJson) {
             return new PageResponse(200, PageResponse.JSON, RecordJson.write(report));
         }
         return request.accept().contains("text/html")

@@ -1,10 +1,16 @@
 package dev.confab.internal.statuspage;
 
 import dev.confab.gossip.wire.Head;
-import dev.confab.history.HistoryRange;
+import dev.confab.history.AuditEntry;
+import dev.confab.internal.history.CommitStamp;
 import dev.confab.internal.history.History;
 import dev.confab.internal.statuspage.StatusReport.Change;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -25,10 +31,15 @@ final class RecentChanges {
     /** What was refused changes no revision, so it is looked for again after that time, at least. */
     static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** How many times as long as it took to read them they are kept: commits of very many keys may be among them. */
-    private static final int KEPT_FACTOR = 100;
-
+    private static final int CHANGES_MAX = 6;
     private static final long PATIENCE_MILLIS = 500;
+
+    /** What was refused at a revision came after the commit of that revision. */
+    private static final Comparator<Change> NEWEST_FIRST =
+            Comparator.comparingLong(Change::revision).reversed().thenComparing(change -> change.refusal() == null);
+
+    /** Each commit is read once. Used by one reading at a time. */
+    private final Map<CommitStamp, Optional<Change>> scanned = new HashMap<>();
 
     private final History history;
     private final Executor thread;
@@ -82,17 +93,42 @@ final class RecentChanges {
     }
 
     private Recent read(Head head) {
-        long beginNanos = nanoTime.getAsLong();
         List<Change> changes = List.of();
         String note = null;
         try {
-            changes = ChangeReader.read(
-                    history.audit(HistoryRange.last(COMMITS_READ)).entries());
+            changes = lastChanges();
         } catch (RuntimeException e) {
             note = "The history cannot be read here: " + e.getMessage();
         }
-        long now = nanoTime.getAsLong();
-        last = new Recent(head, now + Math.max(KEPT_NANOS, KEPT_FACTOR * (now - beginNanos)), changes, note);
+        last = new Recent(head, nanoTime.getAsLong() + KEPT_NANOS, changes, note);
         return last;
+    }
+
+    private List<Change> lastChanges() {
+        List<CommitStamp> commits = history.lastCommits(COMMITS_READ);
+        scanned.keySet().retainAll(commits);
+        List<Change> changes = new ArrayList<>();
+        for (int i = 0; i < commits.size() && changes.size() < CHANGES_MAX; i++) {
+            scanned.computeIfAbsent(commits.get(i), this::scan).ifPresent(changes::add);
+        }
+        long oldest = commits.size() < COMMITS_READ
+                ? 0
+                : commits.get(COMMITS_READ - 1).revision();
+        history.refusalsSince(oldest).stream()
+                .flatMap(refusal -> refused(refusal).stream())
+                .limit(CHANGES_MAX)
+                .forEach(changes::add);
+        return changes.stream().sorted(NEWEST_FIRST).limit(CHANGES_MAX).toList();
+    }
+
+    private Optional<Change> scan(CommitStamp commit) {
+        ChangeReader reader = new ChangeReader();
+        return history.scan(commit, reader::add).flatMap(reader::change);
+    }
+
+    private static Optional<Change> refused(AuditEntry refusal) {
+        ChangeReader reader = new ChangeReader();
+        refusal.changes().forEach(reader::add);
+        return reader.change(refusal);
     }
 }

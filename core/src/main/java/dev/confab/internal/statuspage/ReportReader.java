@@ -27,7 +27,7 @@ final class ReportReader {
     private final StartCheck startCheck;
     private final RecentChanges recentChanges;
     private final Clock clock;
-    private final SortedKeys sortedKeys = new SortedKeys(ConfigurationReader.KEYS_SHOWN);
+    private final KeyPages keyPages = new KeyPages();
 
     ReportReader(Node node, StartCheck startCheck, RecentChanges recentChanges, Clock clock) {
         this.node = node;
@@ -36,13 +36,18 @@ final class ReportReader {
         this.clock = clock;
     }
 
-    /** @param hasValues whether values are shown, but for secrets */
-    StatusReport read(PageQuery query, boolean hasValues) {
+    /**
+     * Reads the report.
+     *
+     * @param hasValues whether values are shown, but for secrets
+     * @param hasEmptied whether namespaces without keys are listed
+     */
+    StatusReport read(PageQuery query, boolean hasValues, boolean hasEmptied) {
         State state = node.reads().stableState();
         Recent recent = recentChanges.at(node.head());
         FleetReader fleet = new FleetReader(node);
         List<Voter> voters = fleet.voters();
-        List<Pending> pending = ScheduleIndex.pending(state);
+        List<Pending> pending = ScheduleIndex.pending(state, PENDING_MAX);
         List<PendingRestart> restarts = node.reads().beans().pendingRestarts();
         return new StatusReport(
                 clock.instant(),
@@ -57,12 +62,9 @@ final class ReportReader {
                 recent.note(),
                 fleet.fleet(),
                 voters,
-                pending.size(),
-                pending.stream()
-                        .limit(PENDING_MAX)
-                        .map(ReportReader::pendingChange)
-                        .toList(),
-                new ConfigurationReader(state, sortedKeys, hasValues).read(query));
+                (int) ScheduleIndex.size(state),
+                pending.stream().map(ReportReader::pendingChange).toList(),
+                new ConfigurationReader(state, keyPages, hasValues).read(query, hasEmptied));
     }
 
     private Self self() {

@@ -18,12 +18,9 @@ final class RolloutReader {
     private RolloutReader() {}
 
     static List<StatusReport.RolloutView> read(RolloutStatuses statuses, boolean hasValues) {
-        List<RolloutStatus> latest = statuses.latest(SHOWN_MAX);
-        long open = latest.stream().filter(rollout -> rollout.phase().isOpen()).count();
-        return latest.stream()
-                .limit(open + ENDED_SHOWN_MAX)
-                .map(rollout -> view(rollout, hasValues))
-                .toList();
+        List<StatusReport.RolloutView> latest = statuses.latest(SHOWN_MAX, rollout -> view(rollout, hasValues));
+        long open = latest.stream().filter(rollout -> rollout.abort() != null).count();
+        return latest.stream().limit(open + ENDED_SHOWN_MAX).toList();
     }
 
     private static StatusReport.RolloutView view(RolloutStatus rollout, boolean hasValues) {

@@ -86,6 +86,7 @@ record StatusReport(
      * @param keys the first of them
      * @param keyCount how many there are
      * @param undo commands that bring back what was before
+     * @param undoNote what to know before running them; null if there is nothing to say
      */
     record Change(
             long revision,
@@ -96,11 +97,13 @@ record StatusReport(
             @Nullable String refusal,
             List<KeyChange> keys,
             int keyCount,
-            List<String> undo) {
+            List<String> undo,
+            @Nullable String undoNote) {
 
         Change withoutValues() {
             List<KeyChange> bare = keys.stream().map(KeyChange::withoutValues).toList();
-            return new Change(revision, time, author, node, reason, refusal, bare, keyCount, undo);
+            String why = refusal == null ? null : Excerpt.withoutValues(refusal);
+            return new Change(revision, time, author, node, reason, why, bare, keyCount, undo, undoNote);
         }
     }
 
@@ -179,16 +182,34 @@ record StatusReport(
      * @param count how many namespaces there are
      * @param page from 0
      * @param isLast whether there is no page after this one
+     * @param searchNote why a search found nothing, or may have missed keys; null if there is nothing to say
      */
-    record Configuration(int count, int page, boolean isLast, List<NamespaceKeys> namespaces) {}
+    record Configuration(
+            int count,
+            int page,
+            boolean isLast,
+            List<NamespaceKeys> namespaces,
+            @Nullable String searchNote) {}
 
     /**
      * A namespace with some of its keys.
      *
      * @param size how many keys it has
      * @param revision that changed it last
+     * @param matches how many of its keys contain the searched text; null if all keys are listed
      */
-    record NamespaceKeys(String name, int size, long revision, List<KeyValue> keys) {}
+    record NamespaceKeys(
+            String name,
+            int size,
+            long revision,
+            List<KeyValue> keys,
+            @Nullable Integer matches) {
+
+        /** How many keys there are on all pages together. */
+        int listed() {
+            return matches == null ? size : matches;
+        }
+    }
 
     /** @param value null if values are not shown */
     record KeyValue(String key, @Nullable String value) {}

@@ -62,6 +62,9 @@ final class TextPage {
         }
         addKeys(change.keys(), change.keyCount());
         change.undo().forEach(command -> line("    undo: " + command));
+        if (change.undoNote() != null) {
+            line("    " + change.undoNote());
+        }
     }
 
     private void addRollouts() {
@@ -131,17 +134,21 @@ final class TextPage {
 
     private void addConfiguration(PageQuery query) {
         title("NAMESPACES: " + report.configuration().count());
-        report.configuration().namespaces().forEach(this::addNamespace);
+        if (report.configuration().searchNote() != null) {
+            line("  " + report.configuration().searchNote());
+        }
+        report.configuration().namespaces().forEach(namespace -> addNamespace(namespace, query));
         if (!report.configuration().isLast()) {
-            line("  more: " + new PageQuery(query.namespace(), query.page() + 1).link());
+            line("  more: " + query.turned(1).link());
         }
     }
 
-    private void addNamespace(NamespaceKeys namespace) {
-        line("  " + namespace.name() + "  keys: " + namespace.size());
+    private void addNamespace(NamespaceKeys namespace, PageQuery query) {
+        line("  " + namespace.name() + "  keys: " + namespace.size()
+                + (namespace.matches() == null ? "" : ", found: " + namespace.matches()));
         namespace.keys().forEach(key -> line("    " + key.key() + (key.value() == null ? "" : " = " + key.value())));
-        if (namespace.size() > namespace.keys().size()) {
-            line("    all: " + new PageQuery(namespace.name(), 0).link());
+        if (namespace.listed() > namespace.keys().size()) {
+            line("    all: " + query.allOf(namespace).link());
         }
     }
 

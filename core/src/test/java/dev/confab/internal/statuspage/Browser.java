@@ -119,12 +119,16 @@ final class Browser implements AutoCloseable {
         return run("document.body.innerText");
     }
 
-    /** Writes a picture of the whole page. */
-    void capture(Path png) throws IOException {
-        String height = run("document.documentElement.scrollHeight");
+    /** Sets the size of the window, in pixels. */
+    void resize(String width, String height) {
         ask(
                 "Emulation.setDeviceMetricsOverride",
-                "{\"width\":900,\"height\":" + height + ",\"deviceScaleFactor\":1,\"mobile\":false}");
+                "{\"width\":" + width + ",\"height\":" + height + ",\"deviceScaleFactor\":1,\"mobile\":false}");
+    }
+
+    /** Writes a picture of the whole page. */
+    void capture(Path png) throws IOException {
+        resize(run("innerWidth"), run("document.documentElement.scrollHeight"));
         String picture = ask("Page.captureScreenshot", "{}").get("result.data");
         Files.write(png, Base64.getDecoder().decode(picture));
     }

@@ -122,6 +122,25 @@ final class BrowserTest {
         assertThat(browser.run("window.isFooled")).isEqualTo("undefined");
 
         // when
+        browser.resize("360", "640");
+
+        // then
+        assertThat(browser.run("[...document.querySelectorAll('code, .voters tr:first-child th')].filter(element => {"
+                        + " const range = document.createRange(); range.selectNodeContents(element);"
+                        + " return range.getClientRects().length > (element.innerText == 'Last heard' ? 2 : 1) })"
+                        + ".map(element => element.innerText)"))
+                .as("commands and table heads that break on a phone")
+                .isEmpty();
+        assertThat(browser.run("document.documentElement.scrollWidth <= innerWidth"))
+                .isEqualTo("true");
+
+        // when
+        browser.run("document.querySelector('[name=q]').value = 'CURRENCY', document.querySelector('button').click()");
+
+        // then
+        await().atMost(PATIENCE).ignoreExceptions().until(() -> browser.text().contains("1 of 1 key"));
+
+        // when
         orders1.close();
 
         // then

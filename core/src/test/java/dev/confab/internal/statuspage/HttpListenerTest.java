@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The server with clients that are slow, stalled or confused. */
@@ -102,6 +104,8 @@ final class HttpListenerTest {
     }
 
     @Test
+    @Tag("cluster")
+    @Tag("slow")
     void shouldDropTheOldestAnswerThatNobodyReads() throws IOException {
         start(NEVER);
         for (int i = 0; i <= HttpConnections.SENDING_MAX; i++) {
@@ -123,6 +127,22 @@ final class HttpListenerTest {
         String answers = rest(socket);
         assertThat(answers).containsSubsequence("late", "path /next", "Connection: close");
         assertThat(answers.lines().filter(line -> line.startsWith("HTTP/"))).hasSize(HttpConnection.PIPELINED_MAX);
+    }
+
+    @Test
+    void shouldCloseItsPortAndConnectionsWhileItIsBusy() throws IOException {
+        for (int i = 0; i < 30; i++) {
+            start(NEVER);
+            int port = listener.port();
+            Socket open = send(get("/first"));
+            assertThat(open.getInputStream().read()).isEqualTo('H');
+            assertThat(http.get("/live")).startsWith("HTTP/1.1 200");
+
+            listener.close();
+
+            assertThat(rest(open)).endsWith("path /first\n");
+            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+        }
     }
 
     @Test

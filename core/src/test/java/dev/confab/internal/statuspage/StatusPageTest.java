@@ -48,7 +48,12 @@ final class StatusPageTest {
                 .because("OPS-77")
                 .put("<script>alert(1)</script>", "a\u001b[31mb\nc")
                 .join();
-        confab.map("app").put("db.password", "hunter2").join();
+        confab.transaction()
+                .put("app", "db.password", "hunter2")
+                .put("app", "db.pwd", "hunter2")
+                .put("app", "db.url", "mongodb://app:hunter2@db/shop")
+                .commit()
+                .join();
     }
 
     private static ConfabOptions.Builder options(int port) {
@@ -108,6 +113,38 @@ final class StatusPageTest {
     @ValueSource(strings = {"/", "/status.json", "/?namespace=app"})
     void shouldHideSecrets(String path) throws IOException {
         assertThat(http.get(path)).contains("db.password", "<hidden>").doesNotContain("hunter2");
+    }
+
+    @Test
+    void shouldSearchNamespacesAndKeysButNoValues() throws IOException {
+        assertThat(configuration("/?q=DB.U"))
+                .contains("db.url</th>", "1 of 4 keys")
+                .doesNotContain("db.pwd");
+        assertThat(configuration("/?q=App")).contains("db.url</th>", "db.pwd</th>");
+        assertThat(configuration("/?namespace=app&q=pwd"))
+                .contains("db.pwd</th>")
+                .doesNotContain("db.url");
+        assertThat(configuration("/?q=hunter2")).contains("No namespace or key contains");
+        assertThat(configuration("/?q=%22%3E%3Cb")).contains("value=\"&quot;&gt;&lt;b\"");
+        assertThat(http.get("/?q=" + "x".repeat(PageQuery.SEARCH_CHARS_MAX + 1)))
+                .startsWith("HTTP/1.1 400");
+    }
+
+    private String configuration(String path) throws IOException {
+        String page = http.get(path, BROWSER);
+        return page.substring(page.indexOf("id=\"configuration\""));
+    }
+
+    @Test
+    void shouldListAnEmptiedNamespaceOnlyInTheJson() throws IOException {
+        int port = TestCluster.freePorts(1).get(0);
+        try (Confab other = Confab.start(options(port).build()).awaitReady(TestCluster.PATIENCE)) {
+            other.map("emptied").put("key", "value").join();
+            other.map("emptied").remove("key").join();
+
+            assertThat(new Http(port).get("/")).endsWith("NAMESPACES: 0\n");
+            assertThat(new Http(port).get("/status.json")).contains("\"name\":\"emptied\"");
+        }
     }
 
     @Test
@@ -231,6 +268,9 @@ final class StatusPageTest {
             assertThat(new Http(port).get("/?namespace=large&page=499", BROWSER))
                     .contains("199800</th>", "199999</th>", "Back")
                     .doesNotContain("199799</th>", "More");
+            await().atMost(TestCluster.PATIENCE)
+                    .untilAsserted(() -> assertThat(new Http(port).get("/"))
+                            .contains("and 99992 more", "This restores the whole namespace (large)"));
         }
     }
 

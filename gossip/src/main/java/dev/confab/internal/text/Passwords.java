@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /**
  * Masks passwords in values that people read. It guesses, and hides too much if in doubt. Takes linear time. Mask a value before cutting
- * it: a URL without its {@code @} is not recognized.
+ * it: a URL that has lost its {@code @} is recognized only if it ends with "…".
  */
 public final class Passwords {
 
@@ -55,7 +55,7 @@ public final class Passwords {
             if (Character.isWhitespace(c) || (c == '"' && !isQuoted) || (end >= 0 && (c == '/' || c == '?'))) {
                 break;
             }
-            end = c == '@' ? i : end;
+            end = c == '@' || c == '…' ? i : end;
         }
         return end;
     }

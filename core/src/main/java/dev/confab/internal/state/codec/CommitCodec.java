@@ -12,8 +12,10 @@ import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.Limits;
 import dev.confab.model.Limit;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /** The bytes of a commit on the wire and on disk. The first byte is the format's version. */
 public final class CommitCodec {
@@ -43,14 +45,23 @@ public final class CommitCodec {
     /** Throws {@link MalformedException} where the bytes are not a commit's. */
     public static Commit decode(byte[] bytes) {
         WireReader reader = WireReader.of(bytes);
+        List<Change> changes = new ArrayList<>();
+        Commit bare = scan(reader, changes::add);
+        reader.expectEnd();
+        return new Commit(bare.head(), bare.time(), bare.cause(), changes, bare.newSettings());
+    }
+
+    /** Passes each change to the action as it is read, and returns the commit without changes. */
+    public static Commit scan(WireReader reader, Consumer<Change> action) {
         requireFormat(reader, FORMAT);
         Head head = HeadCodec.read(reader);
         Instant time = Instant.ofEpochMilli(reader.readVarLong());
         Cause cause = readCause(reader);
         ClusterSettings settings = reader.readBoolean() ? readSettings(reader) : null;
-        List<Change> changes = reader.readList(CHANGES_MAX, () -> readChange(reader));
-        reader.expectEnd();
-        return new Commit(head, time, cause, changes, settings);
+        for (int left = reader.readCount(Math.min(CHANGES_MAX, reader.remaining())); left > 0; left--) {
+            action.accept(readChange(reader));
+        }
+        return new Commit(head, time, cause, List.of(), settings);
     }
 
     public static void writeCause(WireWriter writer, Cause cause) {
