@@ -9,9 +9,12 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -54,6 +57,37 @@ final class SpringExamplesTest {
                     .because("copied from the config server")
                     .importValues(SourceValues.of(environment, "configserver:"), ImportMode.REPLACE)
                     .join();
+        }
+    }
+
+    /** Reads a key through a placeholder. */
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class Greeter {
+
+        @Value("${greeting.text:none}")
+        volatile String text = "";
+    }
+
+    record Greeting(String text) {}
+
+    @Test
+    void shouldEvaluateAnExpressionInAValueButNotInProperties() {
+        SpringApplication application = new SpringApplication(Greeter.class);
+        application.setWebApplicationType(WebApplicationType.NONE);
+        String expression = "#{T(java.lang.Math).max(6, 7)}";
+
+        try (ConfigurableApplicationContext context =
+                application.run("--confab.namespace=prod/acme/orders", "--confab.in-memory=true")) {
+            Confab confab = context.getBean(Confab.class);
+            confab.map("prod/acme/orders").put("greeting.text", expression).join();
+            confab.awaitListeners(Duration.ofSeconds(5));
+
+            assertThat(context.getBean(Greeter.class).text).isEqualTo("7");
+            assertThat(Binder.get(context.getEnvironment())
+                            .bindOrCreate("greeting", Greeting.class)
+                            .text())
+                    .isEqualTo(expression);
         }
     }
 
