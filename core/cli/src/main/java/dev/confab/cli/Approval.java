@@ -19,14 +19,18 @@ final class Approval {
     /** How often a write is planned while others keep changing its namespace. */
     static final int ATTEMPTS_MAX = 20;
 
+    private static final String TOO_BUSY = "the namespace changes all the time; --yes writes all the same";
+
     @Option(
             names = {"-y", "--yes"},
             description = "Do not ask.")
     private boolean isGiven;
 
-    /** Acts as with {@code --yes}; for a command that can change one key at most. */
-    void waive() {
-        isGiven = true;
+    private boolean isLimitedToNamedKeys;
+
+    /** Says that the command leaves alone the keys that it was not given, so a busy namespace need not keep it from changing one key. */
+    void limitToNamedKeys() {
+        isLimitedToNamedKeys = true;
     }
 
     /**
@@ -47,10 +51,10 @@ final class Approval {
             if (isAsked(plan.differences())) {
                 require(program, plan.differences(), plan.rollouts());
                 ClusterCommand.await(confab.sync());
-                return writeApproved(plan, planner, write);
+                return writeApproved(program, plan, planner, write);
             }
             // Nobody is asked, so the difference is shown once it is known to be the one that was written.
-            boolean isForced = isGiven && attempt == ATTEMPTS_MAX;
+            boolean isForced = attempt == ATTEMPTS_MAX && (isGiven || isLimitedToNamedKeys);
             Outcome outcome = ClusterCommand.await(write.apply(isForced ? ANY_REVISION : plan.revision()));
             if (!(outcome instanceof Outcome.Conflict)) {
                 require(program, plan.differences(), plan.rollouts());
@@ -60,6 +64,7 @@ final class Approval {
                 return outcome;
             }
             if (attempt == ATTEMPTS_MAX) {
+                program.warn(TOO_BUSY);
                 return outcome;
             }
         }
@@ -67,17 +72,22 @@ final class Approval {
 
     /** A change of another key does not void the answer, as long as the write still does the same. */
     private static Outcome writeApproved(
-            Plan approved, Supplier<Plan> planner, LongFunction<CompletableFuture<Outcome>> write) {
+            ConfabCommand program,
+            Plan approved,
+            Supplier<Plan> planner,
+            LongFunction<CompletableFuture<Outcome>> write) {
         for (int attempt = 1; ; attempt++) {
             Plan plan = planner.get();
             if (!plan.hasEffectOf(approved)) {
-                return new Outcome.Conflict(
-                        plan.revision(),
-                        new Condition.Unchanged(plan.namespace(), approved.revision()),
-                        plan.revision());
+                Condition unchanged = new Condition.Unchanged(plan.namespace(), approved.revision());
+                return new Outcome.Conflict(plan.revision(), unchanged, plan.revision());
             }
             Outcome outcome = ClusterCommand.await(write.apply(plan.revision()));
-            if (!(outcome instanceof Outcome.Conflict) || attempt == ATTEMPTS_MAX) {
+            if (!(outcome instanceof Outcome.Conflict)) {
+                return outcome;
+            }
+            if (attempt == ATTEMPTS_MAX) {
+                program.warn(TOO_BUSY);
                 return outcome;
             }
         }

@@ -9,6 +9,7 @@ import dev.confab.format.ConfigFormat;
 import dev.confab.format.FormatLimits;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
+import dev.confab.model.Pending;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -63,10 +64,14 @@ final class ImportCommand extends ClusterCommand {
         ImportMode mode = isReplacing ? ImportMode.REPLACE : ImportMode.MERGE;
         ConfigMap map = writeOptions.on(confab.map(namespace));
         Map<String, String> values = read();
+        warnOfTemporaryValues(confab, values);
         if (isDryRun) {
             DryRun dryRun = map.dryRunImport(values, mode);
             return DryRunReport.of(dryRun, dryRun.differences().values())
                     .with(RolloutNotices.of(confab, namespace, dryRun));
+        }
+        if (!isReplacing) {
+            approval.limitToNamedKeys();
         }
         Outcome outcome = approval.write(
                 confab,
@@ -91,6 +96,17 @@ final class ImportCommand extends ClusterCommand {
                     file + " has no key" + (profiles.isEmpty() ? "" : " for " + profiles) + "; nothing was written");
         }
         return values;
+    }
+
+    /** No difference shows it if the file has the temporary value itself, as an export does. */
+    private void warnOfTemporaryValues(Confab confab, Map<String, String> values) {
+        for (Pending pending : confab.pending()) {
+            if (pending instanceof Pending.Expiry expiry
+                    && expiry.namespace().equals(namespace)
+                    && values.containsKey(expiry.key())) {
+                program().warn(expiry.key() + " has a temporary value; the import makes the file's value permanent");
+            }
+        }
     }
 
     private ConfigFormat format() {

@@ -96,7 +96,11 @@ final class PutCommand extends ClusterCommand {
             return value;
         }
         if (value == null && file != null) {
-            return TextInput.value(file, program().console().in(), size -> requireSize(confab, size));
+            String text = TextInput.value(file, program().console().in(), size -> requireSize(confab, size));
+            if (text.isEmpty()) { // as after a failed command in a pipe
+                program().warn(TextInput.name(file) + " is empty, so the value is the empty text");
+            }
+            return text;
         }
         throw new IllegalArgumentException("a value must be given, or --file with the file that has it, not both;"
                 + " put -- before a value that looks like an option");

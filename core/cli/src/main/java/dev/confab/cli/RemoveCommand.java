@@ -30,9 +30,7 @@ final class RemoveCommand extends ClusterCommand {
 
     @Override
     Report run(Confab confab) {
-        if (keys.size() == 1) {
-            approval.waive();
-        }
+        approval.limitToNamedKeys();
         Outcome outcome = approval.write(
                 confab,
                 program(),

@@ -10,7 +10,10 @@ import dev.confab.rollout.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,6 +105,40 @@ final class ApprovalTest {
         assertThat(ended.exitCode()).isEqualTo(1);
         assertThat(shop.node().rollout(id.get()).status().phase().isOpen()).isTrue();
         shop.node().rollout(id.get()).abort().join();
+    }
+
+    @Test
+    void shouldSayThatATemporaryValueBecomesPermanent() throws IOException {
+        ConfigMap map = filled("approval/temporary");
+        map.put("a", "2", Duration.ofHours(1)).join();
+
+        Ended ended = shop.run("import", map.name(), file());
+
+        assertThat(ended.err()).startsWith("warning: a has a temporary value").hasLineCount(1);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldMergeIntoANamespaceThatChangesAllTheTime() throws IOException {
+        // given
+        ConfigMap map = filled("approval/busy");
+        map.put("a", "2").join();
+        AtomicBoolean isOver = new AtomicBoolean();
+        CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 5_000 && !isOver.get(); i++) {
+                map.put("beat", "" + i).join();
+            }
+        });
+
+        // when
+        Ended oneKey = shop.run("import", map.name(), file());
+        Ended replaced = shop.run("import", map.name(), file(), "--replace", "--yes");
+        isOver.set(true);
+        writer.join();
+
+        // then
+        assertThat(oneKey.exitCode()).as(oneKey.err()).isZero();
+        assertThat(replaced.exitCode()).as(replaced.err()).isZero();
     }
 
     private static ConfigMap filled(String namespace) {

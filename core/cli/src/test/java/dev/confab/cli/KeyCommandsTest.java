@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -108,6 +110,42 @@ final class KeyCommandsTest {
 
         assertThat(shop.run("get").out()).doesNotContain("get/emptied");
         assertThat(shop.run("get", "--json").out()).contains("{\"namespace\":\"get/emptied\",\"keys\":0}");
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldStoreWhatWasTypedOrRefuseIt() {
+        String[] parts = {
+            "-", "-", "--", "@", "h", "help", "y", "json", "as", "=", "1", "\"", " ", "${user.dir}", "\u00fc"
+        };
+        Random random = new Random(27);
+        for (int i = 0; i < 60; i++) {
+            // given
+            String key = "k" + i;
+            String value = random.ints(1 + random.nextInt(3), 0, parts.length)
+                    .mapToObj(index -> parts[index])
+                    .collect(Collectors.joining());
+
+            // when
+            Ended ended = shop.run("put", "put/random", key, value);
+            if (ended.exitCode() != 0) {
+                assertThat(value).as(ended.err()).startsWith("-");
+                assertThat(ended.exitCode()).as(value).isEqualTo(2);
+                shop.run("put", "put/random", key, "--", value);
+            }
+
+            // then
+            shop.node().sync().join();
+            assertThat(shop.map("put/random").get(key)).contains(value);
+        }
+    }
+
+    @Test
+    void shouldWarnOfAnEmptyValueFile() {
+        Ended ended = shop.pipe("", "put", "put/empty", "a", "--file", "-");
+
+        assertThat(ended.exitCode()).isZero();
+        assertThat(ended.err()).contains("warning: standard input is empty");
     }
 
     @Test
