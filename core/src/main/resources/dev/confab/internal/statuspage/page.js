@@ -47,6 +47,15 @@ function update(old, fresh) {
   }
 }
 
+// Browsers break lines after a dash, which tears "--to" apart. A word in a box of its own moves to the next line whole.
+function keepWordsWhole(page) {
+  for (const code of page.querySelectorAll('code')) {
+    const box = word => Object.assign(page.createElement('span'), { textContent: word });
+    code.replaceChildren(...code.textContent.split(/( +)/).map(part => part.trim() ? box(part) : part));
+    code.className = 'words';
+  }
+}
+
 async function refresh() {
   if (document.hidden) return;
   const lost = document.getElementById('lost');
@@ -56,6 +65,7 @@ async function refresh() {
     const fresh = new DOMParser().parseFromString(await answer.text(), 'text/html');
     document.title = fresh.title;
     document.querySelector('link[rel=icon]').href = fresh.querySelector('link[rel=icon]').href;
+    keepWordsWhole(fresh);
     update(document.body, fresh.body);
     document.getElementById('lost').hidden = true;
   } catch (e) {
@@ -68,5 +78,6 @@ async function refreshForEver() {
   setTimeout(refreshForEver, INTERVAL_MILLIS);
 }
 
+keepWordsWhole(document);
 document.addEventListener('visibilitychange', refresh);
 setTimeout(refreshForEver, INTERVAL_MILLIS);

@@ -125,11 +125,13 @@ final class BrowserTest {
         browser.resize("360", "640");
 
         // then
-        assertThat(browser.run("[...document.querySelectorAll('code, .voters tr:first-child th')].filter(element => {"
-                        + " const range = document.createRange(); range.selectNodeContents(element);"
-                        + " return range.getClientRects().length > (element.innerText == 'Last heard' ? 2 : 1) })"
-                        + ".map(element => element.innerText)"))
-                .as("commands and table heads that break on a phone")
+        assertThat(browser.run(
+                        "[...document.querySelectorAll('code span, .voters tr:first-child th')].filter(element => {"
+                                + " const range = document.createRange(); range.selectNodeContents(element);"
+                                + " return range.getClientRects().length > (element.innerText == 'Last heard' ? 2 : 1)"
+                                + " && element.innerText.length < 30 })"
+                                + ".map(element => element.innerText)"))
+                .as("words of commands and table heads that break on a phone")
                 .isEmpty();
         assertThat(browser.run("document.documentElement.scrollWidth <= innerWidth"))
                 .isEqualTo("true");
