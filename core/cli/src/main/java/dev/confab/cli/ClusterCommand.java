@@ -2,18 +2,11 @@ package dev.confab.cli;
 
 import dev.confab.Confab;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** A command that asks the cluster or changes it: joins, says what came of it, leaves. Used once. */
-abstract class ClusterCommand implements Callable<Integer> {
-
-    @Spec
-    private @Nullable CommandSpec spec;
+abstract class ClusterCommand extends ProgramCommand {
 
     /** Does it on a node that is ready. What it throws is told by {@link Failure}. */
     abstract Report run(Confab confab);
@@ -64,17 +57,6 @@ abstract class ClusterCommand implements Callable<Integer> {
         if (!confab.awaitHistory(program().timeout())) {
             program().warn("the older history did not arrive in time and may be missing; try a longer --timeout");
         }
-    }
-
-    final ConfabCommand program() {
-        return (ConfabCommand) spec().root().userObject();
-    }
-
-    private CommandSpec spec() {
-        if (spec == null) {
-            throw new IllegalStateException("a command must be part of the program");
-        }
-        return spec;
     }
 
     /** Waits for a future of the node, which completes within its deadline, and throws what it failed with. */

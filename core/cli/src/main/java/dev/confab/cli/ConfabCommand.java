@@ -90,14 +90,14 @@ final class ConfabCommand {
         return connectionOptions.timeout();
     }
 
-    /** The nodes through which the cluster is joined, as they are written. */
-    List<String> seeds() {
-        return connectionOptions.settings(environment).seeds();
+    /** How the cluster is reached, by the options, the environment and the file. */
+    ConnectionSettings settings() {
+        return connectionOptions.settings(environment);
     }
 
     /** @throws IllegalArgumentException if it is not said where the cluster is, or how to be let in */
     Connection connection() {
-        return Connection.of(connectionOptions.settings(environment), timeout());
+        return Connection.of(settings(), timeout());
     }
 
     void complain(String text) {

@@ -25,12 +25,14 @@ record Connection(ConfabOptions options, List<String> seeds, Duration timeout) {
 
     /** @throws IllegalArgumentException if the settings are not enough or do not fit together */
     static Connection of(ConnectionSettings settings, Duration timeout) {
+        ConfabOptions.Builder options = access(settings).node(nodeName()).label(LABEL, LABEL_VALUE);
+        return new Connection(options.writeDeadline(timeout).build(), settings.seeds(), timeout);
+    }
+
+    /** Returns the options by which a node of any name reaches the cluster and is let in. Throws as {@link #of}. */
+    static ConfabOptions.Builder access(ConnectionSettings settings) {
         List<String> seeds = settings.seeds();
-        ConfabOptions.Builder options = ConfabOptions.builder()
-                .node(nodeName())
-                .seeds(seeds)
-                .label(LABEL, LABEL_VALUE)
-                .writeDeadline(timeout);
+        ConfabOptions.Builder options = ConfabOptions.builder().seeds(seeds);
         settings.find("cluster").ifPresent(options::cluster);
         settings.findSaid("advertise").ifPresent(options::advertise);
         settings.find("secret-file").ifPresent(file -> options.secret(ClusterSecret.fromFile(Path.of(file))));
@@ -40,7 +42,7 @@ record Connection(ConfabOptions options, List<String> seeds, Duration timeout) {
             throw new IllegalArgumentException("a cluster beyond this machine uses TLS: give --tls-certificate,"
                     + " --tls-key and --tls-authority; or --insecure if this one does not");
         }
-        return new Connection(options.listen(listen).build(), seeds, timeout);
+        return options.listen(listen);
     }
 
     private static boolean protect(ConfabOptions.Builder options, ConnectionSettings settings) {

@@ -38,7 +38,7 @@ final class StatusCommand extends ClusterCommand {
         Findings findings = new Findings(status, cluster, restarts);
         List<PeerStatus> peers = applications(confab);
         List<NodeRow> nodes = NodeRow.of(peers, cluster.voters());
-        List<String> silent = SilentSeeds.of(program().seeds(), peers);
+        List<String> silent = SilentSeeds.of(program().settings().seeds(), peers);
         Map<String, Object> json = Json.object(
                 "revision", status.head().revision(),
                 "leader", status.leader(),

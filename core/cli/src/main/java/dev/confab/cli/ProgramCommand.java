@@ -1,0 +1,24 @@
+package dev.confab.cli;
+
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Any command of the program; {@code call} returns its exit code. Used once. */
+abstract class ProgramCommand implements Callable<Integer> {
+
+    @Spec
+    private @Nullable CommandSpec spec;
+
+    final ConfabCommand program() {
+        return (ConfabCommand) spec().root().userObject();
+    }
+
+    final CommandSpec spec() {
+        if (spec == null) {
+            throw new IllegalStateException("a command must be part of the program");
+        }
+        return spec;
+    }
+}
