@@ -5,6 +5,7 @@ import dev.confab.internal.schema.Schema;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.model.Condition;
 import dev.confab.schema.JsonSchemaRule;
 import dev.confab.schema.Rule;
 import dev.confab.schema.Violation;
@@ -12,7 +13,9 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,37 +37,46 @@ public final class ConfigSchema {
     private final String namespace;
     private final WriteContext context;
     private final boolean isForced;
+    private final List<Condition> conditions;
 
-    private ConfigSchema(Node node, String namespace, WriteContext context, boolean isForced) {
+    private ConfigSchema(
+            Node node, String namespace, WriteContext context, boolean isForced, List<Condition> conditions) {
         this.node = node;
         this.namespace = namespace;
         this.context = context;
         this.isForced = isForced;
+        this.conditions = conditions;
     }
 
     static ConfigSchema of(Node node, String namespace, Duration deadline) {
         ConfigView.requireNamespace(namespace);
-        return new ConfigSchema(node, namespace, WriteContext.of(node, deadline), false);
+        return new ConfigSchema(node, namespace, WriteContext.of(node, deadline), false, List.of());
     }
 
     /** Returns these rules, changed on behalf of that author. Default: the node's name. */
     public ConfigSchema as(String newAuthor) {
-        return new ConfigSchema(node, namespace, context.as(newAuthor), isForced);
+        return new ConfigSchema(node, namespace, context.as(newAuthor), isForced, conditions);
     }
 
     /** Returns these rules, changed for that reason. */
     public ConfigSchema because(String newReason) {
-        return new ConfigSchema(node, namespace, context.because(newReason), isForced);
+        return new ConfigSchema(node, namespace, context.because(newReason), isForced, conditions);
     }
 
     /** Returns these rules, a change of them taking at most that long. */
     public ConfigSchema within(Duration newDeadline) {
-        return new ConfigSchema(node, namespace, context.within(newDeadline), isForced);
+        return new ConfigSchema(node, namespace, context.within(newDeadline), isForced, conditions);
     }
 
     /** Returns these rules, changed though present values break the new ones; what they break is in the {@link SchemaChange}. */
     public ConfigSchema force() {
-        return new ConfigSchema(node, namespace, context, true);
+        return new ConfigSchema(node, namespace, context, true, conditions);
+    }
+
+    /** Returns these rules, a change of which is a conflict if any of them was set or removed after that revision. */
+    public ConfigSchema ifRevision(long revision) {
+        Condition unchanged = new Condition.Unchanged(SystemNamespaces.schema(namespace), revision);
+        return new ConfigSchema(node, namespace, context, isForced, List.of(unchanged));
     }
 
     /** The present rules, sorted by what they are about; those that this release cannot read are left out. */
@@ -102,13 +114,25 @@ public final class ConfigSchema {
 
     /** Removes the rules about these, as one commit; no effect where there are none. */
     public CompletableFuture<SchemaChange> remove(String... targets) {
-        return change(
-                Arrays.stream(targets).map(target -> new Operation.Remove(SystemNamespaces.schema(namespace), target)));
+        return change(removals(Arrays.stream(targets)));
     }
 
     /** What {@link #set} would do, by what this node has now. Asks nobody and writes nothing. */
     public DryRun dryRun(Rule... rules) {
         return context.dryRun(command(puts(rules)));
+    }
+
+    /**
+     * Makes these rules the whole schema, as one commit: writes those that differ from {@link #rules} and removes the others. Use {@link
+     * #ifRevision} if somebody else may change the schema at the same time.
+     */
+    public CompletableFuture<SchemaChange> replace(Rule... rules) {
+        return change(replacement(rules));
+    }
+
+    /** What {@link #replace} would do, by what this node has now. Asks nobody and writes nothing. */
+    public DryRun dryRunReplace(Rule... rules) {
+        return context.dryRun(command(replacement(rules)));
     }
 
     /** The namespace and how many rules it has. */
@@ -127,12 +151,26 @@ public final class ConfigSchema {
 
     private Command command(Stream<? extends Operation> operations) {
         List<Operation> all = operations.<Operation>map(operation -> operation).toList();
-        return new Command.Checked(new Command.Update(List.of(), all, true), List.of(), isForced);
+        return new Command.Checked(new Command.Update(conditions, all, true), List.of(), isForced);
     }
 
     private Stream<Operation> puts(Rule... rules) {
         return Arrays.stream(rules)
                 .map(rule -> new Operation.Put(SystemNamespaces.schema(namespace), rule.target(), rule.text()));
+    }
+
+    private Stream<Operation> removals(Stream<String> targets) {
+        return targets.map(target -> new Operation.Remove(SystemNamespaces.schema(namespace), target));
+    }
+
+    private Stream<Operation> replacement(Rule... wanted) {
+        List<Rule> present = rules();
+        Set<String> kept = Arrays.stream(wanted).map(Rule::target).collect(Collectors.toSet());
+        return Stream.concat(
+                puts(Arrays.stream(wanted)
+                        .filter(rule -> !present.contains(rule))
+                        .toArray(Rule[]::new)),
+                removals(present.stream().map(Rule::target).filter(target -> !kept.contains(target))));
     }
 
     private Schema schema() {

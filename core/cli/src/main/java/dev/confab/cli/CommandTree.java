@@ -23,9 +23,11 @@ final class CommandTree {
 
     private CommandTree() {}
 
-    private static Map<String, Supplier<ClusterCommand>> commands() {
-        Map<String, Supplier<ClusterCommand>> commands = new LinkedHashMap<>(); // as the help lists them
+    private static Map<String, Supplier<ProgramCommand>> commands() {
+        Map<String, Supplier<ProgramCommand>> commands = new LinkedHashMap<>(); // as the help lists them
         commands.put("get", GetCommand::new);
+        commands.put("explain", ExplainCommand::new);
+        commands.put("find", FindCommand::new);
         commands.put("put", PutCommand::new);
         commands.put("remove", RemoveCommand::new);
         commands.put("import", ImportCommand::new);
@@ -34,11 +36,14 @@ final class CommandTree {
         commands.put("diff", DiffCommand::new);
         commands.put("rollback", RollbackCommand::new);
         commands.put("rollout", RolloutCommand::new);
+        commands.put("schema", SchemaCommand::new);
         commands.put("label", LabelCommand::new);
         commands.put("pending", PendingCommand::new);
         commands.put("watch", WatchCommand::new);
         commands.put("status", StatusCommand::new);
         commands.put("backup", BackupCommand::new);
+        commands.put("restore", RestoreCommand::new);
+        commands.put("recover", RecoverCommand::new);
         commands.put("promote", PromoteCommand::new);
         commands.put("demote", DemoteCommand::new);
         commands.put("transfer-leadership", TransferLeadershipCommand::new);
@@ -49,7 +54,7 @@ final class CommandTree {
     /** Of the commands only those that the arguments name, which saves a quarter of a second; all if they name none. */
     static CommandLine of(ConfabCommand program, Console console, List<String> arguments) {
         CommandLine all = new CommandLine(program);
-        Map<String, Supplier<ClusterCommand>> commands = commands();
+        Map<String, Supplier<ProgramCommand>> commands = commands();
         if (!Collections.disjoint(commands.keySet(), arguments)) {
             commands.keySet().retainAll(arguments);
         }

@@ -16,6 +16,7 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.InterruptedRollouts;
 import dev.confab.internal.text.Log;
 import dev.confab.runtime.Recovered;
+import dev.confab.runtime.RecoveryNotForcedException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -64,9 +65,7 @@ public final class Recoverer {
         Recoverer recoverer = new Recoverer(options, place);
         Recovered found = recoverer.look(survey);
         if (!isForced) {
-            throw new IllegalStateException(
-                    "recovery may lose writes and was not forced, so nothing was changed. What force would do: "
-                            + found.describe());
+            throw new RecoveryNotForcedException(found);
         }
         recoverer.begin(found);
         log.warn("[{}] recovered: {}", options.node(), found.describe());

@@ -1,0 +1,74 @@
+package dev.confab.cli;
+
+import dev.confab.Confab;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        description = "Lists the keys and values of all namespaces that contain a text. Ends with 1 if there is none.",
+        footer = {"", "Example:", "  confab find db-old.example.com --in prod"})
+final class FindCommand extends ClusterCommand {
+
+    @Parameters(
+            paramLabel = "TEXT",
+            description = "No pattern. Upper and lower case are alike; in keys max-size also finds maxSize.")
+    private String text = "";
+
+    @Option(names = "--in", paramLabel = "PATH", description = "Only this namespace and those below it.")
+    private @Nullable String path;
+
+    @Option(names = "--keys", description = "Search only keys.")
+    private boolean isForKeys;
+
+    @Option(names = "--values", description = "Search only values.")
+    private boolean isForValues;
+
+    @Override
+    Report run(Confab confab) {
+        List<String> namespaces =
+                confab.namespaces().stream().filter(this::isSearched).toList();
+        Table table = new Table("NAMESPACE", "KEY", "VALUE");
+        List<Map<String, Object>> found = new ArrayList<>();
+        for (String namespace : namespaces) {
+            confab.map(namespace).toMap().forEach((key, value) -> {
+                if (matches(key, value)) {
+                    table.row(namespace, key, Differences.shown(key, value));
+                    Map<String, Object> json = Json.object("namespace", namespace, "key", key);
+                    json.putAll(ShownValue.json(key, value));
+                    found.add(json);
+                }
+            });
+        }
+        if (path != null && namespaces.isEmpty()) {
+            program().warn("there is no namespace at or below " + path + " (confab get lists the namespaces)");
+        }
+        Map<String, Object> json = Json.object("matches", found);
+        return found.isEmpty()
+                ? new Report(ExitCode.REFUSED, "", "nothing found\n", json)
+                : Report.done(table.toString(), json);
+    }
+
+    private boolean isSearched(String namespace) {
+        return path == null || (namespace + "/").startsWith(path.endsWith("/") ? path : path + "/");
+    }
+
+    private boolean matches(String key, String value) {
+        boolean isForBoth = isForKeys == isForValues;
+        return ((isForBoth || isForKeys) && isInKey(key)) || ((isForBoth || isForValues) && isIn(value));
+    }
+
+    private boolean isInKey(String key) {
+        String folded = KeySpelling.folded(text);
+        return isIn(key) || (!folded.isEmpty() && KeySpelling.folded(key).contains(folded));
+    }
+
+    private boolean isIn(String whole) {
+        return whole.toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,18 @@
+package dev.confab.cli;
+
+import java.util.Locale;
+
+/** Compares keys as settings and Spring do, for which {@code pool.maxSize} is {@code pool.max-size}. */
+final class KeySpelling {
+
+    private KeySpelling() {}
+
+    /** Returns the key in lower case, without dashes and underscores, and with dots for brackets. */
+    static String folded(String key) {
+        return key.toLowerCase(Locale.ROOT)
+                .replace("-", "")
+                .replace("_", "")
+                .replace("]", "")
+                .replace('[', '.');
+    }
+}

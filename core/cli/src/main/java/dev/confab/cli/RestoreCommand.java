@@ -1,0 +1,47 @@
+package dev.confab.cli;
+
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
+import dev.confab.runtime.Restored;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        description = "Puts a backup into the empty data directory of one node, to begin the cluster again from it.",
+        footer = {
+            "",
+            "Example:",
+            "  confab restore shop.backup --cluster shop --node orders-1 --data-directory /var/lib/orders",
+            "",
+            "It contacts no node. Stop what is left of the old cluster first, and restore on one node only."
+        })
+final class RestoreCommand extends ProgramCommand {
+
+    @Parameters(paramLabel = "FILE", description = "Written by confab backup.")
+    private Path file = Path.of("");
+
+    @Mixin
+    private StoppedNode node = new StoppedNode();
+
+    @Override
+    public Integer call() {
+        String cluster = program()
+                .settings()
+                .find("cluster")
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "--cluster must be given: the name with which the node is started"));
+        Restored restored = Confab.restore(node.options(ConfabOptions.builder().cluster(cluster)), file);
+        program()
+                .print(Report.done(
+                                "restored: " + restored.describe() + "\n",
+                                Json.object(
+                                        "epoch", restored.epoch(),
+                                        "revision", restored.head().revision(),
+                                        "oldestRevision", restored.oldest(),
+                                        "rollouts", restored.rollouts()))
+                        .with("next: " + node.start() + ". Start the others with empty directories\n", Json.object()));
+        return ExitCode.DONE;
+    }
+}

@@ -1,0 +1,70 @@
+package dev.confab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.cli.ShopCluster.Ended;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The commands explain and find. */
+@Tag("cluster")
+final class LookUpCommandsTest {
+
+    @RegisterExtension
+    static final ShopCluster shop = new ShopCluster();
+
+    @BeforeAll
+    static void write() {
+        shop.node()
+                .transaction()
+                .as("alice")
+                .because("OPS-1")
+                .put("look", "pool.max-size", "10")
+                .put("look", "hosts[1]", "b")
+                .put("look", "db.password", "hunter2")
+                .put("look/up", "pool.max-size", "20")
+                .put("look/up", "pool.maxSize", "30")
+                .put("look/up", "hosts[0]", "a")
+                .put("look/up", "db.url", "postgres://app:hunter2@Old-Db/x")
+                .put("lookalike", "db.host", "old-db")
+                .commit()
+                .join();
+    }
+
+    @Test
+    void shouldExplainAKeyThroughItsLayers() {
+        Ended ended = shop.run("explain", "look/up", "pool.max-size");
+
+        assertThat(ended.out())
+                .containsPattern("look/up +20 +yes +\\d+ +\\S+Z +alice +OPS-1\nlook +10 +no ")
+                .hasLineCount(3);
+        assertThat(ended.err()).contains("also read pool.maxSize");
+        assertThat(shop.run("explain", "look/up", "hosts[1]").err()).contains("none is used");
+        assertThat(shop.run("explain", "look/up", "nothing").exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldExplainAllValuesWithoutSecrets() {
+        assertThat(shop.run("explain", "look/up").out())
+                .containsPattern("pool.max-size +20 +look/up +look\n")
+                .containsPattern("db.password +<hidden> +look\n")
+                .doesNotContain("hunter2", "hosts[1]");
+        assertThat(shop.run("explain", "look/up", "--json").out())
+                .contains("\"hidden\":true", "\"layers\":[\"look/up\",\"look\",\"global\"]")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void shouldFindValuesAndKeysAcrossNamespacesWithoutSecrets() {
+        assertThat(shop.run("find", "old-db").out())
+                .contains("db.url", "lookalike")
+                .doesNotContain("hunter2");
+        assertThat(shop.run("find", "old-db", "--in", "look", "--json").out())
+                .contains("db.url")
+                .doesNotContain("hunter2", "lookalike");
+        assertThat(shop.run("find", "max_size", "--in", "look").out()).hasLineCount(4);
+        assertThat(shop.run("find", "old-db", "--keys").exitCode()).isEqualTo(1);
+    }
+}

@@ -1,0 +1,93 @@
+package dev.confab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.ConfigSchema;
+import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.model.Outcome;
+import dev.confab.schema.Rule;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@Tag("cluster")
+final class SchemaCommandsTest {
+
+    @RegisterExtension
+    static final ShopCluster shop = new ShopCluster();
+
+    @Test
+    void shouldSetWhatItPrintedWithoutAChange() {
+        // given
+        shop.node()
+                .schema("schema/print")
+                .set(Rule.parse("db.password", "default=hunter2"), Rule.jsonSchema("a", "{\n  \"type\": \"object\"\n}"))
+                .join();
+
+        // when
+        String hidden = shop.run("schema", "schema/print").out();
+        String whole = shop.run("schema", "schema/print", "--with-secrets").out();
+
+        // then
+        assertThat(hidden).isEqualTo("db.password: <hidden>\njson:a: { \"type\": \"object\" }\n");
+        assertThat(shop.pipe(whole, "schema", "set", "schema/print", "-", "--replace")
+                        .out())
+                .startsWith("unchanged");
+    }
+
+    @Test
+    void shouldRefuseRulesThatStoredValuesBreakUnlessForced() {
+        // given
+        shop.map("schema/force").put("limit", "many").join();
+        String file = "limit: type=integer\n";
+
+        // when
+        Ended dryRun = shop.pipe(file, "schema", "set", "schema/force", "-", "--dry-run");
+        Ended forcedDryRun = shop.pipe(file, "schema", "set", "schema/force", "-", "--dry-run", "--force");
+        Ended forced = shop.pipe(file, "schema", "set", "schema/force", "-", "--force", "--json");
+
+        // then
+        assertThat(dryRun.exitCode()).isEqualTo(1);
+        assertThat(forcedDryRun.exitCode()).isZero();
+        assertThat(forcedDryRun.err()).contains("schema/force limit must be");
+        assertThat(forced.out()).contains("\"outcome\":\"committed\"", "\"breaches\":[{\"key\":\"limit\"");
+    }
+
+    @Test
+    void shouldAskBeforeItReplacesSeveralRulesAndRemoveTheLastOne() {
+        // given
+        ConfigSchema schema = shop.node().schema("schema/replace");
+        schema.set(Rule.parse("old", "type=integer")).join();
+        String[] replace = {"schema", "set", "schema/replace", "-", "--replace"};
+
+        // when, then
+        assertThat(shop.pipe("new: type=size", replace).err()).contains("say --yes");
+        assertThat(shop.pipe("new: type=size", "schema", "set", "schema/replace", "-", "--replace", "--yes")
+                        .exitCode())
+                .isZero();
+        shop.node().sync().join();
+        assertThat(schema.describe()).isEqualTo("new: type=size\n");
+        assertThat(shop.run("schema", "remove", "schema/replace", "new").exitCode())
+                .isZero();
+        shop.node().sync().join();
+        assertThat(schema.rules()).isEmpty();
+    }
+
+    @Test
+    void shouldNotReplaceASchemaThatChangedAfterItWasShown() {
+        // given
+        ConfigSchema schema = shop.node().schema("schema/race");
+        long shown = shop.node().head().revision();
+        schema.set(Rule.parse("theirs", "type=integer")).join();
+
+        // when
+        Outcome outcome = schema.ifRevision(shown)
+                .replace(Rule.parse("mine", "type=size"))
+                .join()
+                .outcome();
+
+        // then
+        assertThat(outcome).isInstanceOf(Outcome.Conflict.class);
+        assertThat(schema.describe()).isEqualTo("theirs: type=integer\n");
+    }
+}
