@@ -6,7 +6,11 @@ module dev.confab {
     requires org.slf4j;
 
     // The status page.
-    requires jdk.httpserver;
+    requires io.netty.buffer;
+    requires io.netty.codec;
+    requires io.netty.codec.http;
+    requires io.netty.common;
+    requires io.netty.transport;
 
     // The engine's Guava and Objenesis.
     requires java.logging;
