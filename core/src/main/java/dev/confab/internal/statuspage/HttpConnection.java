@@ -31,6 +31,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     private static final Log log = Log.of(HttpConnection.class);
 
+    private static final PageResponse TOO_SLOW =
+            PageResponse.line(503, "the answer took too long; try again in a moment");
+
     private record Exchange(Supplier<CompletableFuture<PageResponse>> answer, boolean isLast) {}
 
     private final SocketChannel channel;
@@ -96,11 +99,18 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     private void begin(Exchange exchange) {
         connections.remove(channel);
-        closeAfter(timeout);
-        CompletableFuture.completedFuture(exchange)
-                .thenCompose(next -> next.answer().get())
-                .exceptionally(HttpConnection::internalError)
+        CompletableFuture<PageResponse> answer = start(exchange);
+        after(timeout, () -> answer.complete(TOO_SLOW));
+        answer.exceptionally(HttpConnection::internalError)
                 .thenAcceptAsync(response -> send(response, exchange.isLast()), channel.eventLoop());
+    }
+
+    private static CompletableFuture<PageResponse> start(Exchange exchange) {
+        try {
+            return exchange.answer().get();
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
     }
 
     private static PageResponse internalError(Throwable cause) {
@@ -109,6 +119,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     }
 
     private void send(PageResponse response, boolean isLast) {
+        after(timeout, channel::close);
         ChannelFuture sent = channel.writeAndFlush(HttpMessages.response(response, isLast));
         if (!sent.isDone()) {
             connections.addSending(channel);
@@ -131,13 +142,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     }
 
     private void awaitClient(Duration atMost) {
-        closeAfter(atMost);
+        after(atMost, channel::close);
         connections.addReceiving(channel);
     }
 
-    private void closeAfter(Duration time) {
+    /** Replaces the deadline. */
+    private void after(Duration time, Runnable action) {
         cancelDeadline();
-        deadline = channel.eventLoop().schedule(() -> channel.close(), time.toNanos(), TimeUnit.NANOSECONDS);
+        deadline = channel.eventLoop().schedule(action, time.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private void cancelDeadline() {

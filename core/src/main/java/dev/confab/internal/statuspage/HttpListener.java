@@ -62,7 +62,7 @@ final class HttpListener {
     /**
      * Takes the port; clients wait until {@link #serve}.
      *
-     * @param timeout for a client to send its request, and again for the answer to be made and received
+     * @param timeout for each step: the client sends its request, the answer is made, the client reads it
      */
     static HttpListener bind(InetSocketAddress address, Duration timeout) throws IOException {
         HttpListener listener =
@@ -75,7 +75,10 @@ final class HttpListener {
         return listener;
     }
 
-    /** Accepts clients from now on. The handler runs on the server's thread and must not block. */
+    /**
+     * Accepts clients from now on. The handler runs on the server's thread and must not block. The server completes the handler's future
+     * itself if the time is over, so that work that has not begun is skipped.
+     */
     void serve(Function<PageRequest, CompletableFuture<PageResponse>> handler) {
         this.handler = handler;
         Channel server = bound.channel();

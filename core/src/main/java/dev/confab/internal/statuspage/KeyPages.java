@@ -1,10 +1,13 @@
 package dev.confab.internal.statuspage;
 
 import dev.confab.internal.state.Namespace;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +16,7 @@ final class KeyPages {
 
     private static final int REMEMBERED_MAX = 200;
 
-    /** Skipping to a late page takes up to so many passes over the keys, and holds that fraction of them in memory. */
-    private static final int PASSES_MAX = 20;
+    private static final int SAMPLE_SIZE = 256;
 
     /** Which keys are wanted: those that contain {@code search}, without the first {@code skipped}. */
     record Slice(String search, long skipped, int size) {}
@@ -51,14 +53,44 @@ final class KeyPages {
         return count.get();
     }
 
+    /** A sample splits the keys into ranges. Those before the slice are only counted, so a late page needs no sorted copy of them. */
     private static List<String> keys(Namespace namespace, Slice slice, int matches) {
-        int step = Math.max(slice.size(), matches / PASSES_MAX);
+        List<String> bounds = slice.skipped() == 0 ? List.of() : sample(namespace, slice.search(), matches);
+        int[] sizes = rangeSizes(namespace, slice.search(), bounds);
+        long skipped = slice.skipped();
         String after = null;
-        for (long left = slice.skipped(); left > 0; left -= step) {
-            after = lowest(namespace, slice.search(), after, Math.min(left, step))
-                    .last();
+        for (int i = 0; i < bounds.size() && sizes[i] <= skipped; i++) {
+            skipped -= sizes[i];
+            after = bounds.get(i);
         }
-        return List.copyOf(lowest(namespace, slice.search(), after, slice.size()));
+        return lowest(namespace, slice.search(), after, skipped + slice.size()).stream()
+                .skip(skipped)
+                .toList();
+    }
+
+    private static List<String> sample(Namespace namespace, String search, int matches) {
+        List<String> sample = new ArrayList<>();
+        namespace.values().forEachKey(key -> {
+            if (ThreadLocalRandom.current().nextInt(matches) < SAMPLE_SIZE && Search.matches(key, search)) {
+                sample.add(key);
+            }
+        });
+        Collections.sort(sample);
+        return sample;
+    }
+
+    /** Counts the matching keys of each range. A range ends with its bound; the last one has none. */
+    private static int[] rangeSizes(Namespace namespace, String search, List<String> bounds) {
+        int[] sizes = new int[bounds.size() + 1];
+        if (!bounds.isEmpty()) {
+            namespace.values().forEachKey(key -> {
+                if (Search.matches(key, search)) {
+                    int found = Collections.binarySearch(bounds, key);
+                    sizes[found < 0 ? -found - 1 : found]++;
+                }
+            });
+        }
+        return sizes;
     }
 
     private static TreeSet<String> lowest(Namespace namespace, String search, @Nullable String after, long count) {

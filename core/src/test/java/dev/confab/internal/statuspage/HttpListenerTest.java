@@ -96,11 +96,12 @@ final class HttpListenerTest {
 
     @Test
     void shouldCloseStalledConnectionsAfterTheTimeout() throws IOException {
-        start(Duration.ofMillis(200));
+        start(Duration.ofMillis(500));
 
-        for (Socket stalled : List.of(send(""), send("GET / HT"), send(get("/slow")), send(get("/idle")))) {
-            assertThat(rest(stalled)).doesNotContain("late");
+        for (Socket stalled : List.of(send(""), send("GET / HT"), send(get("/idle")))) {
+            assertThat(rest(stalled)).doesNotContain("HTTP/1.1 5");
         }
+        assertThat(http.get("/slow")).startsWith("HTTP/1.1 503").contains("took too long");
     }
 
     @Test
