@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
 
 /**
  * The way into one cluster. Immutable.
@@ -22,6 +23,10 @@ record Connection(ConfabOptions options, List<String> seeds, Duration timeout) {
     static final String LABEL = "program";
 
     static final String LABEL_VALUE = "confab-cli";
+
+    /** The parts of a failed {@code awaitReady} that would only distract from its cause. */
+    private static final Pattern TRUE_OF_EVERY_COMMAND =
+            Pattern.compile("^node \\S+ is not ready after \\S+ |; this node, \\S+ is not in its seed list [^;]*");
 
     /** @throws IllegalArgumentException if the settings are not enough or do not fit together */
     static Connection of(ConnectionSettings settings, Duration timeout) {
@@ -95,7 +100,9 @@ record Connection(ConfabOptions options, List<String> seeds, Duration timeout) {
         try {
             confab.awaitReady(timeout);
         } catch (IllegalStateException e) {
-            String cause = String.valueOf(e.getMessage()).replaceFirst("^node \\S+ is not ready after \\S+ ", "");
+            String cause = TRUE_OF_EVERY_COMMAND
+                    .matcher(String.valueOf(e.getMessage()))
+                    .replaceAll("");
             String problem = confab.status().problem().isPresent()
                     ? cause
                     : ("check that it runs and can be reached from here; " + cause);

@@ -53,7 +53,10 @@ final class SecureClusterTest {
             assertThat(put.err()).contains("the namespace a is unknown").hasLineCount(1);
             assertThat(put.exitCode()).isZero();
             assertThat(turnedAway.exitCode()).isEqualTo(3);
-            assertThat(turnedAway.err()).hasLineCount(1).contains("configure TLS on both sides");
+            assertThat(turnedAway.err())
+                    .hasLineCount(1)
+                    .contains("configure TLS on both sides")
+                    .doesNotContain("is not ready", "seed list");
             assertThat(node.map("a").get("b")).contains("1");
         }
     }

@@ -69,9 +69,8 @@ final class FormationEndpoint {
         gossipMessenger
                 .sendTellingRefusal(out.to(), MESSAGES, FormationCodec.encode(out.message()))
                 .whenComplete((sent, failure) -> {
-                    if (failure != null) {
-                        gossipMessenger.run(() -> formation.onUnreachable(out.to(), FailureText.describe(failure)));
-                    }
+                    String reason = failure == null ? null : FailureText.describe(failure);
+                    gossipMessenger.run(() -> formation.onSent(out.to(), reason));
                 });
     }
 }

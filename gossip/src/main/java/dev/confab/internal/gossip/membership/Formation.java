@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how a node without a cluster gets one: found it together with the other seeds, or join the one that exists.
@@ -160,11 +161,11 @@ public final class Formation {
         return List.of();
     }
 
-    /** Says why a probe did not reach a seed, so that the reason of an undecided outcome can name it. */
-    public void onUnreachable(Address seed, String reason) {
+    /** Says why a probe did not reach a seed, so that the reason of an undecided outcome can name it; null if the probe was sent. */
+    public void onSent(Address seed, @Nullable String failure) {
         seedProbes.stream()
                 .filter(seedProbe -> seedProbe.seed().address().equals(seed))
-                .forEach(seedProbe -> seedProbe.failed(reason));
+                .forEach(seedProbe -> seedProbe.sent(failure));
         decide();
     }
 

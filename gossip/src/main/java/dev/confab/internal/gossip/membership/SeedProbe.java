@@ -61,8 +61,8 @@ final class SeedProbe {
         heard = candidacy;
     }
 
-    void failed(String reason) {
-        failure = reason;
+    void sent(@Nullable String failure) {
+        this.failure = failure;
     }
 
     /** Why nothing was heard. */

@@ -105,8 +105,10 @@ class FormationTest {
     void shouldSayWhatItWaitsFor() {
         Map<String, Long> probes = tick(0);
         assertThat(reason()).startsWith("seed b:1: no answer yet");
-        formation.onUnreachable(B.address(), "connection refused");
+        formation.onSent(B.address(), "connection refused");
         assertThat(reason()).startsWith("seed b:1: connection refused");
+        formation.onSent(B.address(), null);
+        assertThat(reason()).startsWith("seed b:1: no answer yet");
         formation.onMessage(
                 B.address(), new Unformed(probes.get("b:1"), new Candidacy(B, List.of("b:1", "a:1"), List.of())), 1);
         assertThat(reason())

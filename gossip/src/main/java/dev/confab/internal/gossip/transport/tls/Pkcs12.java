@@ -22,7 +22,7 @@ final class Pkcs12 {
                     CertificateUses.missing(key.certificate()).isEmpty())
             .thenComparing(key -> key.fault(Instant.now()).isEmpty())
             .thenComparing(key -> key.distrust().isEmpty())
-            .thenComparing(key -> key.certificate().getNotAfter());
+            .thenComparing(key -> key.expiry().ofCertificate());
 
     private final char @Nullable [] keyPassword;
     private final char @Nullable [] trustPassword;
