@@ -75,11 +75,10 @@ final class ManualTest {
     }
 
     private static boolean hasAnchor(String text, String anchor) {
-        return text.contains("<a id=\"" + anchor + "\">")
-                || text.lines()
-                        .filter(line -> line.startsWith("#"))
-                        .map(line -> line.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", ""))
-                        .anyMatch(heading -> heading.strip().replace(' ', '-').equals(anchor));
+        return text.lines()
+                .filter(line -> line.startsWith("#"))
+                .map(line -> line.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", ""))
+                .anyMatch(heading -> heading.strip().replace(' ', '-').equals(anchor));
     }
 
     private static Stream<Path> files(Path directory, String ending) throws IOException {
