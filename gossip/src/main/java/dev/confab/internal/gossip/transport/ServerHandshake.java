@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.transport;
 
 import dev.confab.internal.gossip.transport.FrameDecoder.UnexpectedTlsException;
 import dev.confab.internal.gossip.transport.HelloCodec.StrangerException;
+import dev.confab.internal.gossip.transport.tls.TlsFailure;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Log;
 import io.netty.channel.ChannelFutureListener;
@@ -118,8 +119,8 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Frame> {
             context.close();
         } else if (!isSettled) {
             String reason = FailureText.describe(cause, connectionContext.keyMaterial());
-            if (cause instanceof SSLException || cause instanceof UnexpectedTlsException) {
-                remember(context, reason);
+            if (cause instanceof SSLException tls) {
+                TlsFailure.ofPeerCertificate(tls).ifPresent(fault -> remember(context, fault));
             }
             if (cause instanceof UnexpectedTlsException) { // any answer in plain text tells the dialler what is wrong
                 context.writeAndFlush(new Frame.Refusal(reason));
@@ -130,6 +131,7 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Frame> {
         }
     }
 
+    /** Only for a peer that sent a certificate or a hello: health checks and scanners fail all day, and are no problem of the cluster. */
     private void remember(ChannelHandlerContext context, String reason) {
         if (context.channel().remoteAddress() instanceof InetSocketAddress from) {
             connectionContext.failures().onInboundRefused(from.getHostString(), Escapes.line(reason));

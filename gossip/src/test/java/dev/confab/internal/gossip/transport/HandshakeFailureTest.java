@@ -1,6 +1,7 @@
 package dev.confab.internal.gossip.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.gossip.transport.ClusterSecret;
@@ -8,10 +9,21 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.transport.tls.KeyMaterial;
 import dev.confab.internal.gossip.transport.tls.NodeCertificates;
 import dev.confab.internal.gossip.transport.tls.OpenSsl;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SNIServerName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +113,75 @@ final class HandshakeFailureTest {
                         .contains(a.advertised().toString(), "cluster secret");
             });
         }
+    }
+
+    @Test
+    void shouldCutWhatAStrangerPutsIntoItsHandshake() throws Exception {
+        try (LogCapture log = new LogCapture();
+                Transport b = start("b", "good good ca")) {
+            probeWithTls(b, "_".repeat(5_000));
+
+            await().untilAsserted(() -> assertThat(log.lines())
+                    .filteredOn(line -> line.contains("[b] rejected a connection"))
+                    .singleElement()
+                    .asString()
+                    .hasSizeLessThan(2_000));
+        }
+    }
+
+    /** The probes begin before the node with the expired certificate does, so they have failed for longer when that one is reported. */
+    @Test
+    @Tag("cluster")
+    @Tag("slow")
+    void shouldReportANodeThatKeepsFailingButNoHealthCheck() throws Exception {
+        try (Transport secure = start("secure", "good good ca");
+                Transport plain = start("plain", "none");
+                Transport a = start("a", "expired expired ca");
+                Transport b = start("b", "good good ca")) {
+            probe(secure, plain);
+            assertThat(send(a, b)).failsWithin(LONG);
+
+            await().atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ofMillis(500))
+                    .until(() -> {
+                        boolean isReported = !peerProblems(b).isEmpty();
+                        probe(secure, plain);
+                        return isReported;
+                    });
+
+            assertThat(peerProblems(b)).singleElement().asString().contains("CN=expired expired");
+            assertThat(peerProblems(secure)).isEmpty();
+            assertThat(peerProblems(plain)).isEmpty();
+        }
+    }
+
+    private static List<String> peerProblems(Transport transport) {
+        return transport.failures().orElseThrow().ofPeers();
+    }
+
+    private static void probe(Transport... targets) throws IOException, GeneralSecurityException {
+        for (Transport target : targets) {
+            connect(target).close();
+            try (Socket http = connect(target)) {
+                http.getOutputStream().write("GET /health HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            }
+            probeWithTls(target, "localhost");
+        }
+    }
+
+    /** Has no certificate, and does not trust the node's. */
+    private static void probeWithTls(Transport target, String serverName) throws IOException, GeneralSecurityException {
+        try (SSLSocket socket =
+                (SSLSocket) SSLContext.getDefault().getSocketFactory().createSocket(connect(target), null, 0, true)) {
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setServerNames(List.of(new SNIServerName(0, serverName.getBytes(StandardCharsets.US_ASCII)) {}));
+            socket.setSSLParameters(parameters);
+            assertThatIOException().isThrownBy(socket::startHandshake);
+        }
+    }
+
+    private static Socket connect(Transport target) throws IOException {
+        return new Socket(InetAddress.getLoopbackAddress(), target.advertised().port());
     }
 
     private static CompletableFuture<Void> send(Transport from, Transport to) {

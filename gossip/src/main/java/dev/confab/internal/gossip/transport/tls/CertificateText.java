@@ -9,7 +9,7 @@ import javax.security.auth.x500.X500Principal;
 /** Names certificates in messages. Whoever connects chooses these names, so they are escaped and cut. */
 final class CertificateText {
 
-    private static final int NAME_CHARS_MAX = 200;
+    private static final int CHARS_MAX = 300;
 
     private CertificateText() {}
 
@@ -37,11 +37,16 @@ final class CertificateText {
                 : Optional.empty();
     }
 
+    /** The message of a failure of the JDK, which may quote what the peer sent. */
+    static String of(Exception failure) {
+        return cut(Escapes.line(String.valueOf(failure.getMessage())));
+    }
+
     private static String name(X500Principal principal) {
         return cut(Escapes.line(principal.getName()));
     }
 
     private static String cut(String text) {
-        return text.length() <= NAME_CHARS_MAX ? text : (text.substring(0, NAME_CHARS_MAX) + "...");
+        return text.length() <= CHARS_MAX ? text : (text.substring(0, CHARS_MAX) + "...");
     }
 }

@@ -1,6 +1,7 @@
 package dev.confab.internal.gossip.transport.tls;
 
 import java.time.Instant;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
@@ -19,17 +20,24 @@ public final class TlsFailure {
 
     /** The text calls the peer "it". */
     public static String describe(SSLException failure, KeyMaterial own) {
+        return ofPeerCertificate(failure).orElseGet(() -> describe(CertificateText.of(failure), own));
+    }
+
+    /** What is wrong with the certificate that the peer presented; empty if it presented none, or the failure has another cause. */
+    public static Optional<String> ofPeerCertificate(SSLException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof Authorities.Refusal) {
-                return "TLS: its certificate " + cause.getMessage();
+                return Optional.of("TLS: its certificate " + cause.getMessage());
             }
         }
-        String message = String.valueOf(failure.getMessage());
+        return BAD_SIGNATURE.matcher(CertificateText.of(failure)).find()
+                ? Optional.of("TLS: its certificate does not match its private key")
+                : Optional.empty();
+    }
+
+    private static String describe(String message, KeyMaterial own) {
         if (REFUSING_ALERT.matcher(message).find()) {
             return "TLS: it refused " + ownCertificate(own);
-        }
-        if (BAD_SIGNATURE.matcher(message).find()) {
-            return "TLS: its certificate does not match its private key";
         }
         return NO_CERTIFICATE.matcher(message).find()
                 ? "TLS: it has no certificate of an authority that this node trusts"
