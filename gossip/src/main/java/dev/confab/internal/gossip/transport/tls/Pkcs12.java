@@ -12,17 +12,18 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.X509KeyManager;
+import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a key store and a trust store. Keeps their passwords, to read them again after a renewal. Immutable. */
 final class Pkcs12 {
 
-    /** Of several keys in a store the greatest is used. */
-    private static final Comparator<KeyMaterial> FITNESS = Comparator.comparing((KeyMaterial key) ->
-                    CertificateUses.missing(key.certificate()).isEmpty())
-            .thenComparing(key -> key.fault(Instant.now()).isEmpty())
-            .thenComparing(key -> key.distrust().isEmpty())
-            .thenComparing(key -> key.expiry().ofCertificate());
+    /** In the order in which a TLS 1.3 server of the JDK asks for them. */
+    private static final List<String> KEY_TYPES = List.of("EC", "EdDSA", "RSA", "RSASSA-PSS");
 
     private final char @Nullable [] keyPassword;
     private final char @Nullable [] trustPassword;
@@ -37,7 +38,7 @@ final class Pkcs12 {
         KeyStore trusted = load(trustStore, trustPassword);
         try {
             KeyMaterial best = candidates(keys, certificates(trusted)).stream()
-                    .max(FITNESS)
+                    .max(fitness(usualIssuer(keys)))
                     .orElseThrow(() ->
                             keyStore.invalid("have a private key with its certificate", "certificates only", null));
             CertificateUses.requireBoth(keyStore, best.certificate());
@@ -46,6 +47,28 @@ final class Pkcs12 {
             throw new IllegalArgumentException(
                     "cannot use " + keyStore + " and " + trustStore + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Of several keys in a store the greatest is used. */
+    private static Comparator<KeyMaterial> fitness(Optional<X500Principal> usualIssuer) {
+        return Comparator.comparing((KeyMaterial key) ->
+                        CertificateUses.missing(key.certificate()).isEmpty())
+                .thenComparing(key -> key.fault(Instant.now()).isEmpty())
+                .thenComparing(key -> key.distrust().isEmpty())
+                .thenComparing(
+                        key -> usualIssuer.equals(Optional.of(key.certificate().getIssuerX500Principal())))
+                .thenComparing(key -> key.expiry().ofCertificate());
+    }
+
+    /** The issuer of the certificate that a server of the JDK presents from that store. The peers may trust no other. */
+    private Optional<X500Principal> usualIssuer(KeyStore keys) throws GeneralSecurityException {
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        factory.init(keys, keyPassword);
+        X509KeyManager jdk = (X509KeyManager) factory.getKeyManagers()[0];
+        return KEY_TYPES.stream()
+                .flatMap(type -> Stream.ofNullable(jdk.chooseServerAlias(type, null, null)))
+                .findFirst()
+                .map(alias -> jdk.getCertificateChain(alias)[0].getIssuerX500Principal());
     }
 
     private List<KeyMaterial> candidates(KeyStore keys, List<X509Certificate> authorities)

@@ -9,9 +9,13 @@ import dev.confab.internal.gossip.transport.NettyTransport;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.TransportOptions;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -25,6 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the usual tools write is read; anything else gets an error that names the file. */
 final class KeyFormatsTest {
+
+    private static final char[] PASSWORD = "changeit".toCharArray();
 
     @TempDir
     static Path folder;
@@ -83,6 +89,19 @@ final class KeyFormatsTest {
                 .hasMessageContainingAll("locked.key", "it is encrypted", "openssl pkey");
     }
 
+    /** The peers may trust only the authority whose key the JDK presents, so a later end of another authority's key must not win. */
+    @Test
+    void shouldTakeTheLatestKeyOfTheAuthorityThatTheJdkWouldPresent() throws Exception {
+        openssl.run("genpkey -algorithm ed25519 -out web.key")
+                .authority("company", "company", -1, 900)
+                .node("web", "company", -1, 800)
+                .node("renewed", "ca", -1, 200);
+
+        TlsFiles files = TlsFiles.pkcs12(store("node", "web", "renewed"), PASSWORD, store("ca", "company"), PASSWORD);
+
+        assertThat(CertificateText.name(files.material().certificate())).isEqualTo("CN=renewed");
+    }
+
     @Test
     void shouldRefuseAHugeFile() {
         openssl.write("huge.pem", " ".repeat(TlsFile.BYTES_MAX + 1));
@@ -107,6 +126,22 @@ final class KeyFormatsTest {
                 assertThat(e).hasMessageContainingAll("key must be", "damaged.key");
             }
         }
+    }
+
+    private static Path store(String... names) throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(null, null);
+        for (String name : names) {
+            Path pem = openssl.path(name + ".pem");
+            KeyMaterial entry =
+                    TlsFiles.pem(pem, openssl.path(name + ".key"), pem).material();
+            store.setKeyEntry(name, entry.key(), PASSWORD, new Certificate[] {entry.certificate()});
+        }
+        Path file = openssl.path(names[0] + ".p12");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            store.store(out, PASSWORD);
+        }
+        return file;
     }
 
     private static void assertUsable(TlsFiles files) {
