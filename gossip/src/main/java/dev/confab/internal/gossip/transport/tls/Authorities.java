@@ -93,12 +93,12 @@ final class Authorities extends X509ExtendedTrustManager {
                     .flatMap(certificate -> CertificateText.outOfDate(certificate, now).stream())
                     .findFirst()
                     .or(() -> unknownIssuer(chain))
-                    .orElseGet(() -> CertificateText.name(chain[0]) + " is not accepted: " + e.getMessage());
+                    .orElseGet(() -> CertificateText.name(chain[0]) + " is not accepted: " + CertificateText.of(e));
             throw new Refusal(reason, e);
         }
     }
 
-    private Optional<String> unknownIssuer(X509Certificate[] chain) {
+    Optional<String> unknownIssuer(X509Certificate[] chain) {
         for (X509Certificate certificate : chain) {
             if (certificates.stream().anyMatch(authority -> hasSigned(authority, certificate))) {
                 return Optional.empty();

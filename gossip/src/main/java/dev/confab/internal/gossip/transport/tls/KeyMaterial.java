@@ -82,6 +82,11 @@ public final class KeyMaterial {
                         + " sign with that key");
     }
 
+    /** False if the authorities are those of the peers only, as when each node trusts the self-signed certificates of the others. */
+    boolean trustsOwnIssuer() {
+        return authorities.unknownIssuer(chain.toArray(X509Certificate[]::new)).isEmpty();
+    }
+
     /** Why a peer with the same authorities refuses the certificate; one with others may accept it. The text is as of {@link #fault}. */
     Optional<String> distrust() {
         try {

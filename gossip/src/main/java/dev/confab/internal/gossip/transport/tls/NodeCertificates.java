@@ -24,9 +24,9 @@ public final class NodeCertificates implements AutoCloseable {
 
     private final PeerId node;
     private final InstantSource clock;
-    private final boolean isRenewable;
     private final Thread thread;
     private volatile TlsFiles inUse;
+    private volatile boolean isRenewable;
     private volatile @Nullable String renewalFailure;
     private boolean hasLastRenewalFailed;
     private List<String> logged = List.of();
@@ -36,7 +36,6 @@ public final class NodeCertificates implements AutoCloseable {
         this.node = node;
         this.clock = clock;
         this.inUse = files;
-        this.isRenewable = files.canBeReadAgain();
         this.thread = new Thread(this::poll, "confab-" + node + "-tls");
         thread.setDaemon(true);
         check();
@@ -90,7 +89,8 @@ public final class NodeCertificates implements AutoCloseable {
 
     /** Only a second failure in a row is a problem: files that are written one after the other do not fit for a moment. */
     void check() {
-        Optional<String> failure = isRenewable ? renew() : Optional.empty();
+        isRenewable = inUse.canBeReadAgain();
+        Optional<String> failure = renew();
         renewalFailure = hasLastRenewalFailed ? failure.orElse(null) : null;
         hasLastRenewalFailed = failure.isPresent();
         List<String> problems = problems();
@@ -107,7 +107,7 @@ public final class NodeCertificates implements AutoCloseable {
             }
             KeyMaterial renewed = found.material();
             Optional<String> fault = renewed.fault(clock.instant())
-                    .or(() -> current().distrust().isEmpty() ? renewed.distrust() : Optional.empty());
+                    .or(() -> current().trustsOwnIssuer() ? renewed.distrust() : Optional.empty());
             if (fault.isEmpty()) {
                 inUse = found;
                 LOG.info(

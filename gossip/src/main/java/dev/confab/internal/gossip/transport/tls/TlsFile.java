@@ -38,10 +38,20 @@ final class TlsFile {
         }
     }
 
-    /** Returns this object if the content is the same. Times of modification would miss a swapped link and a copy that keeps them. */
+    /**
+     * Returns this object if the content is the same, or if there is no file to read: a pipe, or a temporary file that was deleted. Times
+     * of modification would miss a swapped link and a copy that keeps them.
+     */
     TlsFile readAgain() {
+        if (!canBeReadAgain()) {
+            return this;
+        }
         TlsFile now = read(role, path);
         return Arrays.equals(now.bytes, bytes) ? this : now;
+    }
+
+    boolean canBeReadAgain() {
+        return path.getFileSystem().isOpen() && Files.isRegularFile(path);
     }
 
     Path path() {

@@ -1,6 +1,5 @@
 package dev.confab.internal.gossip.transport.tls;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -50,7 +49,7 @@ public final class TlsFiles {
 
     /** False for a pipe, and for a temporary file that was deleted after it was read. */
     boolean canBeReadAgain() {
-        return files.stream().map(TlsFile::path).allMatch(Files::isRegularFile);
+        return files.stream().allMatch(TlsFile::canBeReadAgain);
     }
 
     @Override

@@ -1,15 +1,19 @@
 package dev.confab.internal.gossip.transport.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.confab.gossip.wire.PeerId;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -130,19 +134,81 @@ final class NodeCertificatesTest {
     }
 
     @Test
-    void shouldTakeFilesThatChangedBeforeTheStartAndKeepThoseThatWereDeleted() throws IOException {
+    void shouldNotReplaceAnExpiredCertificateWithAForeignOneInSilence() {
+        NodeCertificates certificates = start("expired", "ca.pem");
+
+        install("of-ending", "ca.pem");
+        certificates.check();
+        certificates.check();
+
+        assertThat(certificates.problems()).last().asString().contains("is signed by CN=ending");
+    }
+
+    @Test
+    void shouldRenewIfOnlyThePeersTrustTheIssuer() {
+        NodeCertificates certificates = start("old", "ending.pem");
+
+        install("new", "ending.pem");
+        certificates.check();
+
+        assertThat(nameInUse(certificates)).isEqualTo("new");
+    }
+
+    @Test
+    void shouldTakeFilesThatChangedBeforeTheStart() {
         install("expired", "ca.pem");
         TlsFiles files = files();
 
         install("new", "ca.pem");
+
         assertThat(nameInUse(new NodeCertificates(PeerId.of("a"), files, () -> now)))
                 .isEqualTo("new");
+    }
 
-        files = files();
-        Files.delete(mount.resolve("tls.key"));
+    @Test
+    void shouldKeepDeletedFilesWithoutAProblemAndTakeThoseThatComeBack() throws IOException {
+        NodeCertificates certificates = start("old", "ca.pem");
+
+        for (String file : List.of("tls.key", "tls.crt", "ca.crt")) {
+            Files.delete(mount.resolve(file));
+            certificates.check();
+            certificates.check();
+            assertThat(certificates.problems()).isEmpty();
+        }
+
+        write("tls.crt", openssl.read("new.pem"));
+        certificates.check();
+        certificates.check();
+        assertThat(certificates.problems()).singleElement().asString().contains("does not match the private key");
+
+        write("tls.key", openssl.read("new.key"));
+        certificates.check();
+        assertThat(nameInUse(certificates)).isEqualTo("new");
+    }
+
+    @Test
+    void shouldKeepTheFilesOfAnArchiveThatWasClosed() throws IOException {
+        TlsFiles files;
+        try (FileSystem jar = FileSystems.newFileSystem(mount.resolve("app.jar"), Map.of("create", "true"))) {
+            Path all = Files.writeString(jar.getPath("all.pem"), openssl.read("old.key", "old.pem", "ca.pem"));
+            files = TlsFiles.pem(all, all, all);
+        }
+
         NodeCertificates certificates = new NodeCertificates(PeerId.of("a"), files, () -> now);
         certificates.check();
+
         assertThat(certificates.problems()).isEmpty();
+    }
+
+    @Test
+    void shouldEndItsThreadOnClose() {
+        install("old", "ca.pem");
+        try (NodeCertificates certificates = new NodeCertificates(PeerId.of("closing"), files(), () -> now)) {
+            certificates.start();
+            assertThat(threadNames()).contains("confab-closing-tls");
+        }
+
+        await().untilAsserted(() -> assertThat(threadNames()).doesNotContain("confab-closing-tls"));
     }
 
     @Test
@@ -221,6 +287,10 @@ final class NodeCertificatesTest {
 
     private void write(String file, String text) {
         openssl.write(mount.resolve(file).toString(), text);
+    }
+
+    private static List<String> threadNames() {
+        return Thread.getAllStackTraces().keySet().stream().map(Thread::getName).toList();
     }
 
     private static String nameInUse(NodeCertificates certificates) {
