@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -19,6 +20,8 @@ import picocli.CommandLine.Parameters;
                 "Prints changes as they come, a line for each key, until you end it. Says on standard error if it loses the cluster.",
         footer = {"", "Example:", "  confab watch prod/acme/orders"})
 final class WatchCommand extends ClusterCommand {
+
+    private static final int FIRST_CHECK_SECONDS = 5;
 
     @Parameters(index = "0", paramLabel = "NAMESPACE")
     private String namespace = "";
@@ -35,9 +38,20 @@ final class WatchCommand extends ClusterCommand {
     Report run(Confab confab) {
         Watch watch = key == null ? Watch.namespace() : Watch.key(key);
         confab.map(namespace).listen(watch, event -> event.changes().forEach(change -> tell(event, change)));
-        new ConnectionNotices(program()::complain).follow(confab);
+        followConnection(confab);
         end.join();
         return Report.NOTHING;
+    }
+
+    /** A node that has just joined is degraded for a moment. If it loses the cluster then, it stays so, and no event says it. */
+    private void followConnection(Confab confab) {
+        ConnectionNotices notices = new ConnectionNotices(program()::complain);
+        notices.follow(confab);
+        CompletableFuture.delayedExecutor(FIRST_CHECK_SECONDS, TimeUnit.SECONDS).execute(() -> {
+            synchronized (notices) { // no event may come between the reading and the notice
+                notices.onConnection(confab.connection());
+            }
+        });
     }
 
     private void tell(WatchEvent event, KeyChange change) {

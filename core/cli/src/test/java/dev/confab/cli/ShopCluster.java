@@ -41,24 +41,30 @@ final class ShopCluster implements BeforeAllCallback {
             try {
                 Path home = Files.createTempDirectory("confab-cli");
                 List<String> addresses = freeAddresses(count);
-                List<Confab> all = new ArrayList<>();
-                for (String address : addresses) {
-                    String name = "orders-" + (all.size() + 1);
-                    all.add(Confab.start(ConfabOptions.builder()
-                            .cluster("shop")
-                            .node(name)
-                            .listen(address)
-                            .seeds(addresses)
-                            .dataDirectory(home.resolve(name))
-                            .electionTimeout(
-                                    Duration.ofSeconds(2)) // a busy machine is no reason to elect another leader
-                            .build()));
+                Nodes nodes = new Nodes(home, addresses, new ArrayList<>());
+                for (int i = 0; i < count; i++) {
+                    nodes.startNode(i);
                 }
-                all.forEach(node -> node.awaitReady(PATIENCE));
-                return new Nodes(home, addresses, all);
+                nodes.all().forEach(node -> node.awaitReady(PATIENCE));
+                return nodes;
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+        }
+
+        /** Starts the node of that address, also again after it was closed. */
+        Confab startNode(int index) {
+            String name = "orders-" + (index + 1);
+            Confab node = Confab.start(ConfabOptions.builder()
+                    .cluster("shop")
+                    .node(name)
+                    .listen(addresses.get(index))
+                    .seeds(addresses)
+                    .dataDirectory(home.resolve(name))
+                    .electionTimeout(Duration.ofSeconds(2)) // a busy machine is no reason to elect another leader
+                    .build());
+            all.add(node);
+            return node;
         }
 
         private static List<String> freeAddresses(int count) throws IOException {
