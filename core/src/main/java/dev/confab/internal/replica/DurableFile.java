@@ -6,13 +6,14 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +52,7 @@ public final class DurableFile {
 
     /**
      * Like {@link #replace(Path, Content)}, for a path that a user named. A symbolic link is followed, and the file keeps its permissions,
-     * because it may hold secrets. A device or a pipe is refused, because the rename would put a regular file in its place.
+     * because it may hold secrets, and if possible its owner and group. A device or a pipe is refused, because the rename would put a regular file in its place.
      */
     public static void replaceUserFile(Path file, Content content) throws IOException {
         if (!Files.exists(file)) {
@@ -64,17 +65,24 @@ public final class DurableFile {
         Path real = file.toRealPath();
         replace(real, out -> {
             if (real.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                copyPermissions(real, temporary(real));
+                copyAccess(real, temporary(real));
             }
             content.writeTo(out);
         });
     }
 
     /** Some mounts refuse every change of permissions; all their files have the same ones. */
-    private static void copyPermissions(Path from, Path to) throws IOException {
-        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(from);
-        if (!permissions.equals(Files.getPosixFilePermissions(to))) {
-            Files.setPosixFilePermissions(to, permissions);
+    private static void copyAccess(Path from, Path to) throws IOException {
+        PosixFileAttributes wanted = Files.readAttributes(from, PosixFileAttributes.class);
+        PosixFileAttributeView view = Files.getFileAttributeView(to, PosixFileAttributeView.class);
+        if (!wanted.permissions().equals(view.readAttributes().permissions())) {
+            view.setPermissions(wanted.permissions());
+        }
+        try {
+            view.setGroup(wanted.group());
+            view.setOwner(wanted.owner());
+        } catch (FileSystemException e) {
+            return; // only root may give a file away
         }
     }
 
