@@ -65,7 +65,7 @@ final class CommandTree {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((failure, line) -> complain(console, failure))
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
-                    console.err().print(Failure.message(failure) + "\n");
+                    console.err().print(Failure.text(failure) + "\n");
                     return Failure.exitCode(failure);
                 });
     }

@@ -4,6 +4,7 @@ import dev.confab.history.Comparison;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
 import dev.confab.internal.text.SecretNames;
+import dev.confab.schema.Violation;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,18 @@ final class Differences {
     /** The value as text output shows it: without what looks like a password. */
     static String shown(String key, String value) {
         return Passwords.shown(key, value);
+    }
+
+    /** The violation as text output shows it: the schema itself hides fewer secrets. */
+    static Violation shown(Violation violation) {
+        String came = violation.came();
+        boolean isWord = came.equals("missing") || came.equals("(hidden)");
+        return new Violation(
+                violation.namespace(),
+                violation.key(),
+                violation.rule(),
+                violation.expected(),
+                isWord ? came : shown(violation.key(), came));
     }
 
     /** The value as JSON output has it: whole, unless its key is called like a secret. */

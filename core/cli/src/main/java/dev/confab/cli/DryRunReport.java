@@ -15,7 +15,7 @@ final class DryRunReport {
         return new Report(
                 dryRun.isAccepted() ? ExitCode.DONE : ExitCode.REFUSED,
                 Differences.text(differences),
-                refusal.map(text -> text + "\n").orElse(""),
+                dryRun.failure().map(failure -> Failure.text(failure) + "\n").orElse(""),
                 Json.object(
                         "accepted", dryRun.isAccepted(), "changes", Differences.json(differences), "refusal", refusal));
     }

@@ -36,7 +36,8 @@ final class ExplainCommand extends ClusterCommand {
 
     @Override
     Report run(Confab confab) {
-        LayeredMap layers = confab.layered(namespace.split("/", -1));
+        LayeredMap layers =
+                namespace.equals(LayeredMap.GLOBAL) ? confab.layered() : confab.layered(namespace.split("/", -1));
         Report report = key == null ? all(layers) : one(confab, layers, key);
         return report.with("", Json.object("namespace", namespace, "layers", layers.namespaces()))
                 .with(RolloutNotices.of(confab, layers.namespaces()));

@@ -2,8 +2,12 @@ package dev.confab.cli;
 
 import dev.confab.history.HistoryGoneException;
 import dev.confab.model.IndeterminateWriteException;
+import dev.confab.model.InvalidValueException;
 import dev.confab.model.NoQuorumException;
 import dev.confab.model.RulesUpgradeRequiredException;
+import dev.confab.schema.Violation;
+import java.nio.file.InvalidPathException;
+import java.util.List;
 
 /** What a command says of an exception, and the exit code that goes with it. */
 final class Failure {
@@ -19,12 +23,25 @@ final class Failure {
         return failure instanceof IllegalArgumentException ? ExitCode.WRONG_CALL : ExitCode.REFUSED;
     }
 
+    /** As {@link #message}, without the passwords of refused values. */
+    static String text(Throwable failure) {
+        if (failure instanceof InvalidValueException invalid) {
+            List<Violation> shown =
+                    invalid.violations().stream().map(Differences::shown).toList();
+            return message(new InvalidValueException(shown, invalid.count()));
+        }
+        return message(failure);
+    }
+
     /** Where the library's message tells a programmer what to call, this tells a user what to type. */
     static String message(Throwable failure) {
         if (failure instanceof HistoryGoneException gone) {
             return "the history begins at revision " + gone.oldestReadable() + ", nothing before it can be read";
         } else if (failure instanceof RulesUpgradeRequiredException) {
             return "the cluster decides by the rules of an older release: run upgrade-rules once every node has this one";
+        } else if (failure instanceof InvalidPathException path) {
+            return "Java cannot open " + path.getInput() + " (" + path.getReason()
+                    + "); if it is not ASCII, set LC_ALL=C.UTF-8";
         }
         String message = failure.getMessage();
         return message == null ? failure.toString() : message;

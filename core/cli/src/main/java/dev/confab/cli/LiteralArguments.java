@@ -30,8 +30,7 @@ final class LiteralArguments {
         try {
             return Path.of(name);
         } catch (InvalidPathException e) {
-            throw new TypeConversionException(
-                    "Java cannot open " + name + " (" + e.getReason() + "); if it is not ASCII, set LC_ALL=C.UTF-8");
+            throw new TypeConversionException(Failure.message(e));
         }
     }
 

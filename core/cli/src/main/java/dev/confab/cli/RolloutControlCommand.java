@@ -4,6 +4,7 @@ import dev.confab.Confab;
 import dev.confab.RolloutControl;
 import dev.confab.internal.text.Escapes;
 import dev.confab.model.Outcome;
+import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.RolloutStatus;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -32,11 +33,19 @@ abstract class RolloutControlCommand extends ClusterCommand {
     @Override
     final Report run(Confab confab) {
         RolloutControl rollout = confab.rollout(id).as(writeOptions.author()).because(writeOptions.reason());
+        int step = wait.isGiven() ? requestedStep(rollout.status().step()) : 0;
         Outcome outcome = await(action.apply(rollout));
         RolloutStatus status = rollout.status();
-        Report written = wait.report(confab, program(), Written.in(status.namespaces(), outcome));
-        String text = written.text() + Escapes.line(status.toString()) + "\n";
+        Report written = step > 0 && status.phase() != RolloutPhase.PROMOTED
+                ? wait.reportStep(program(), Report.of(confab, status.namespaces(), outcome), rollout, step)
+                : wait.report(confab, program(), Written.in(status.namespaces(), outcome));
+        String text = written.text() + Escapes.line(rollout.status().toString()) + "\n";
         return new Report(written.exitCode(), text, written.complaint(), written.json());
+    }
+
+    /** The step for which this command asks, or 0 if it gives the candidates to nobody. */
+    int requestedStep(int present) {
+        return 0;
     }
 
     @Command(name = "pause", description = "Holds a rollout at its step.")
@@ -51,12 +60,22 @@ abstract class RolloutControlCommand extends ClusterCommand {
         Resume() {
             super(RolloutControl::resume);
         }
+
+        @Override
+        int requestedStep(int present) {
+            return Math.max(1, present);
+        }
     }
 
     @Command(name = "advance", description = "Takes the next step now; after the last one it promotes.")
     static final class Advance extends RolloutControlCommand {
         Advance() {
             super(RolloutControl::advance);
+        }
+
+        @Override
+        int requestedStep(int present) {
+            return present + 1;
         }
     }
 

@@ -72,6 +72,9 @@ final class RolloutStartCommand extends ClusterCommand {
     @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
+    @Mixin
+    private WaitOption wait = new WaitOption();
+
     @Override
     Report run(Confab confab) {
         if (values.isEmpty() && removed.isEmpty()) {
@@ -90,17 +93,18 @@ final class RolloutStartCommand extends ClusterCommand {
             rollout.paused();
         }
         RolloutPreview preview = rollout.preview();
-        Report report = isPreview ? preview(preview) : start(rollout, preview.plan());
+        Report report = isPreview ? preview(preview) : start(confab, rollout, preview.plan());
         return report.with(RolloutNotices.of(confab, List.of(namespace)));
     }
 
     /** Scripts take standard output for the id, so the plan goes to standard error; with JSON only its warnings do. */
-    private Report start(Rollout rollout, List<String> plan) {
+    private Report start(Confab confab, Rollout rollout, List<String> plan) {
         String id = await(rollout.start());
         plan.stream()
                 .filter(line -> !program().isJson() || line.startsWith("warning: "))
                 .forEach(line -> program().complain(Escapes.line(line)));
-        return Report.done(id + "\n", Json.object("id", id, "plan", plan));
+        Report started = Report.done(id + "\n", Json.object("id", id, "plan", plan));
+        return wait.reportStep(program(), started, confab.rollout(id), 1);
     }
 
     private Audience audience() {
@@ -128,7 +132,7 @@ final class RolloutStartCommand extends ClusterCommand {
         return new Report(
                 refusal.isEmpty() ? ExitCode.DONE : ExitCode.REFUSED,
                 Differences.text(changes) + (refusal.isEmpty() ? plan : ""),
-                refusal.map(text -> text + "\n").orElse(""),
+                preview.failure().map(failure -> Failure.text(failure) + "\n").orElse(""),
                 Json.object(
                         "accepted",
                         refusal.isEmpty(),

@@ -34,6 +34,9 @@ abstract class SchemaChangeCommand extends ClusterCommand {
     @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
+    @Mixin
+    private WaitOption wait = new WaitOption();
+
     @Command(
             name = "set",
             description = "Sets the rules of a file, one on each line: a key or pattern, a colon, and its rule.",
@@ -113,7 +116,7 @@ abstract class SchemaChangeCommand extends ClusterCommand {
                 program(),
                 () -> plan(confab, schema, wanted),
                 revision -> schema.ifRevision(revision).replace(wanted.get()).thenApply(SchemaChange::outcome));
-        Report report = Report.of(confab, namespace, outcome);
+        Report report = wait.report(confab, program(), Written.in(List.of(namespace), outcome));
         return isForced ? SchemaCommand.withBreaches(report, schema.breaches()) : report;
     }
 

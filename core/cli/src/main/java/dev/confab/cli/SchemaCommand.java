@@ -47,7 +47,8 @@ final class SchemaCommand extends ClusterCommand {
     }
 
     /** Adds the values that break the schema. */
-    static Report withBreaches(Report report, List<Violation> breaches) {
+    static Report withBreaches(Report report, List<Violation> violations) {
+        List<Violation> breaches = violations.stream().map(Differences::shown).toList();
         return report.with(
                 breaches.stream()
                         .map(breach ->

@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.Confab;
+import dev.confab.RolloutControl;
 import dev.confab.model.Outcome;
 import dev.confab.rollout.Adoption;
 import dev.confab.rollout.PendingRestarts;
@@ -29,7 +30,7 @@ final class WaitOption {
             paramLabel = "TIME",
             preprocessor = OptionalTime.class,
             converter = BoundedTime.class,
-            description = "Wait until all nodes have applied it, " + DEFAULT + " at most by default."
+            description = "Wait until the nodes have applied it, " + DEFAULT + " at most by default."
                     + " Ends with 1 if a node rejects a value, with 3 if the time is over.")
     private @Nullable Duration atMost;
 
@@ -76,14 +77,30 @@ final class WaitOption {
         if (asked.isEmpty()) {
             return report;
         }
-        if (!program.isJson()) { // whoever interrupts the wait must know that it is written
-            program.print(report);
-            report = Report.NOTHING;
-        }
+        Report rest = printEarly(program, report);
         List<Adoption> adoptions = asked.stream().map(ClusterCommand::await).toList();
         List<PendingRestarts.Key> restarts = ClusterCommand.await(confab.pendingRestarts()).keys().stream()
                 .filter(key -> written.namespaces().contains(key.namespace()))
                 .toList();
-        return AdoptionReport.of(adoptions, restarts).after(report);
+        return AdoptionReport.of(adoptions, restarts).after(rest);
+    }
+
+    /** Reports a write that asked for that step of a rollout; with {@code --wait}, also what its nodes made of the candidates. */
+    Report reportStep(ConfabCommand program, Report report, RolloutControl rollout, int step) {
+        Duration time = atMost;
+        if (time == null) {
+            return report;
+        }
+        Report rest = printEarly(program, report);
+        return StepReport.await(rollout, step, time).after(rest);
+    }
+
+    /** Whoever interrupts the wait must know that it is written. Returns what is left to print. */
+    private static Report printEarly(ConfabCommand program, Report report) {
+        if (program.isJson()) {
+            return report;
+        }
+        program.print(report);
+        return Report.NOTHING;
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -102,6 +103,33 @@ class CliJarIT {
         assertThat(latin.err()).contains("argument 4 cannot be decoded");
         shop.node().sync().join();
         assertThat(shop.map("jar/typed").toMap()).isEqualTo(Map.of("@oncall", "@@Gr\u00fc\u00dfe ${user.home}"));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldNameTheRemedyForADirectoryThatThePosixLocaleCannotName() throws Exception {
+        String prepare = "export LC_ALL=POSIX; d=\"$PWD/j\u00fcrgen\"; mkdir -p \"$d\"; trap 'rmdir \"$d\"' EXIT; ";
+
+        Ended asHome = shell(prepare + "export HOME=\"$d\"; confab get");
+        Ended inside = shell(prepare + "cd \"$d\"; confab get");
+
+        assertThat(asHome.exitCode()).isEqualTo(2);
+        assertThat(asHome.err()).contains("LC_ALL=C.UTF-8").hasLineCount(1);
+        if (inside.exitCode() != 0) { // not every JDK fails there
+            assertThat(inside.err()).contains("LC_ALL=C.UTF-8").hasLineCount(1);
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @EnabledIfSystemProperty(named = "user.name", matches = "root")
+    void shouldLeaveAFileToItsOwner() throws Exception {
+        shop.map("jar/owner").put("a", "1").join();
+
+        Ended ended = shell("touch a.yml; chown 12345:23456 a.yml; chmod 640 a.yml;"
+                + " confab export jar/owner a.yml; stat -c '%u %g %a' a.yml");
+
+        assertThat(ended.out()).isEqualTo("1 keys are in a.yml\n12345 23456 640\n");
     }
 
     @Test

@@ -43,6 +43,7 @@ final class LookUpCommandsTest {
         assertThat(ended.err()).contains("also read pool.maxSize");
         assertThat(shop.run("explain", "look/up", "hosts[1]").err()).contains("none is used");
         assertThat(shop.run("explain", "look/up", "nothing").exitCode()).isEqualTo(1);
+        assertThat(shop.run("explain", "global", "--json").out()).contains("\"layers\":[\"global\"]");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.confab.ConfigSchema;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.model.Outcome;
 import dev.confab.schema.Rule;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -89,5 +90,28 @@ final class SchemaCommandsTest {
         // then
         assertThat(outcome).isInstanceOf(Outcome.Conflict.class);
         assertThat(schema.describe()).isEqualTo("theirs: type=integer\n");
+    }
+
+    @Test
+    void shouldNotShowPasswordsOfValuesThatBreakARule() {
+        // given
+        shop.map("schema/secret").put("db.pwd", "hunter2").join();
+        shop.map("schema/secret").put("db.url", "postgres://app:hunter2@db/x").join();
+        String file = "db.*: type=integer";
+
+        // when, then
+        for (String line : List.of(
+                "schema set schema/secret -",
+                "schema set schema/secret - --dry-run",
+                "schema set schema/secret - --force --json",
+                "schema schema/secret",
+                "put schema/secret db.url postgres://app:hunter2@db/y",
+                "rollout start schema/secret db.url=postgres://app:hunter2@db/y --steps 1 --preview")) {
+            Ended ended = shop.pipe(file, line.split(" ", -1));
+            assertThat(ended.out() + ended.err())
+                    .as(line)
+                    .contains("a whole number", "postgres://app:<hidden>@db/")
+                    .doesNotContain("hunter2");
+        }
     }
 }

@@ -77,6 +77,15 @@ final class WaitOptionTest {
     }
 
     @Test
+    void shouldWaitForAChangeOfTheSchema() {
+        Ended set = shop.pipe("limit: type=integer", "schema", "set", "wait/schema", "-", "--wait");
+        Ended removed = shop.run("schema", "remove", "wait/schema", "limit", "--wait", "--json");
+
+        assertThat(set.out()).endsWith("applied by 3 of 3 nodes\n");
+        assertThat(removed.out()).contains("\"applied\":[\"orders-1\",\"orders-2\",\"orders-3\"]");
+    }
+
+    @Test
     void shouldRefuseToWaitForALaterValueBeforeItWrites() {
         Ended ended = shop.run("put", "wait/later", "a", "1", "--at", "2020-01-01T00:00:00Z", "--wait");
 
