@@ -9,7 +9,9 @@ import java.io.PrintStream;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -47,11 +49,17 @@ final class WatchCommand extends ClusterCommand {
     private void followConnection(Confab confab) {
         ConnectionNotices notices = new ConnectionNotices(program()::complain);
         notices.follow(confab);
-        CompletableFuture.delayedExecutor(FIRST_CHECK_SECONDS, TimeUnit.SECONDS).execute(() -> {
+        try {
+            end.get(FIRST_CHECK_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
             synchronized (notices) { // no event may come between the reading and the notice
                 notices.onConnection(confab.connection());
             }
-        });
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private void tell(WatchEvent event, KeyChange change) {
