@@ -6,8 +6,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers the requests of one connection in order, and closes it if it makes no progress. Confined to the server's thread. */
 @SuppressWarnings("FutureReturnValueIgnored") // whatever fails here, the deadline closes the connection
-final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
+final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     /** How many requests a client may send ahead of the answers. */
     static final int PIPELINED_MAX = 16;
@@ -64,8 +64,15 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         awaitClient(timeout);
     }
 
+    /** No route reads a body, so its parts are dropped. */
     @Override
-    protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+    protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
+        if (part instanceof HttpRequest request) {
+            onRequest(request);
+        }
+    }
+
+    private void onRequest(HttpRequest request) {
         if (hasLastRequest || !channel.isActive()) {
             if (!exchanges.isEmpty()) {
                 channel.config().setAutoRead(false); // the codec remembers each request that it decodes
@@ -74,16 +81,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             }
             return;
         }
-        hasLastRequest = request.decoderResult().isFailure()
-                || !HttpUtil.isKeepAlive(request)
-                || exchanges.size() + 1 >= PIPELINED_MAX;
+        hasLastRequest = !HttpMessages.isKeepAlive(request) || exchanges.size() + 1 >= PIPELINED_MAX;
         exchanges.add(new Exchange(answer(request), hasLastRequest));
         if (exchanges.size() == 1) {
             begin(exchanges.element());
         }
     }
 
-    private Supplier<CompletableFuture<PageResponse>> answer(FullHttpRequest request) {
+    private Supplier<CompletableFuture<PageResponse>> answer(HttpRequest request) {
         Throwable malformed = request.decoderResult().cause();
         try {
             if (malformed == null) {

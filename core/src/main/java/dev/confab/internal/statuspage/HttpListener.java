@@ -16,10 +16,12 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** An HTTP/1.1 server with one thread of its own for all connections. A request that waits for its answer holds no thread. Thread-safe. */
 final class HttpListener {
@@ -31,8 +33,9 @@ final class HttpListener {
     private final ChannelGroup channels;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final ChannelFuture bound;
-    private volatile Function<PageRequest, CompletableFuture<PageResponse>> handler =
-            request -> CompletableFuture.completedFuture(PageResponse.line(503, "this node is starting"));
+
+    /** Null until {@link #serve}; no connection is accepted before. */
+    private volatile @Nullable Function<PageRequest, CompletableFuture<PageResponse>> handler;
 
     @SuppressWarnings("deprecation") // the only event loop group that Netty 4.1 and 4.2 both have
     private HttpListener(InetSocketAddress address, Duration timeout) {
@@ -49,10 +52,10 @@ final class HttpListener {
                     @Override
                     protected void initChannel(SocketChannel channel) {
                         channels.add(channel);
-                        HttpMessages.addCodec(channel.pipeline());
                         channel.pipeline()
+                                .addLast(HttpMessages.codec())
                                 .addLast(new HttpConnection(
-                                        channel, connections, request -> handler.apply(request), timeout));
+                                        channel, connections, Objects.requireNonNull(handler), timeout));
                     }
                 })
                 .bind(address)

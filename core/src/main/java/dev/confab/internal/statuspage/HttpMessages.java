@@ -1,16 +1,16 @@
 package dev.confab.internal.statuspage;
 
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
@@ -29,7 +29,7 @@ final class HttpMessages {
     /** Browsers send the cookies of everything else that runs on localhost. */
     private static final int HEADER_BYTES_MAX = 32 * 1024;
 
-    private static final int BODY_BYTES_MAX = 8 * 1024;
+    private static final int CHUNK_BYTES_MAX = 8 * 1024;
 
     /** The page loads nothing from elsewhere, is shown in no other page, kept by no cache, and read by no page of another origin. */
     private static final Map<String, String> HEADERS = Map.of(
@@ -43,10 +43,25 @@ final class HttpMessages {
 
     private HttpMessages() {}
 
-    static void addCodec(ChannelPipeline pipeline) {
-        pipeline.addLast(
-                new HttpServerCodec(LINE_BYTES_MAX, HEADER_BYTES_MAX, BODY_BYTES_MAX),
-                new HttpObjectAggregator(BODY_BYTES_MAX));
+    /** Accepts a line that ends without CR, as the last one of {@code echo -e "GET /live HTTP/1.0\r\n" | nc} does. */
+    static HttpServerCodec codec() {
+        try {
+            return new HttpServerCodec(new HttpDecoderConfig()
+                    .setMaxInitialLineLength(LINE_BYTES_MAX)
+                    .setMaxHeaderSize(HEADER_BYTES_MAX)
+                    .setStrictLineParsing(false));
+        } catch (NoSuchMethodError | NoClassDefFoundError e) {
+            // a Netty without this option accepts such lines anyway
+            return new HttpServerCodec(LINE_BYTES_MAX, HEADER_BYTES_MAX, CHUNK_BYTES_MAX);
+        }
+    }
+
+    /** Whether another request may follow. None follows a body: a proxy might disagree about where that ends. */
+    static boolean isKeepAlive(HttpRequest request) {
+        return request.decoderResult().isSuccess()
+                && HttpUtil.isKeepAlive(request)
+                && !request.headers().contains("Transfer-Encoding")
+                && request.headers().get("Content-Length", "0").equals("0");
     }
 
     static PageRequest request(HttpRequest request, SocketChannel channel) throws URISyntaxException {

@@ -147,6 +147,28 @@ final class HttpListenerTest {
     }
 
     @Test
+    void shouldAnswerWhatEchoSendsThroughNetcat() throws IOException {
+        start(NEVER);
+        Socket socket = send("GET /live HTTP/1.1\r\nHost: localhost\r\n\n");
+        socket.shutdownOutput();
+
+        assertThat(rest(socket)).startsWith("HTTP/1.1 200").endsWith("path /live\n");
+    }
+
+    @Test
+    void shouldIgnoreBodiesAndExpectationsAndKeepTheOrder() throws IOException {
+        start(NEVER);
+        Socket socket = send(get("/first")
+                + "GET /second HTTP/1.1\r\nExpect: other\r\n\r\n"
+                + "POST /third HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 20000\r\n\r\n"
+                + "x".repeat(20_000));
+
+        assertThat(rest(socket))
+                .startsWith("HTTP/1.1 200")
+                .containsSubsequence("path /first", "path /second", "Connection: close", "path /third");
+    }
+
+    @Test
     void shouldSayWhatIsWrong() throws IOException {
         start(NEVER);
 
@@ -154,7 +176,6 @@ final class HttpListenerTest {
         assertThat(http.get("/", "Cookie: " + "c".repeat(1_000_000))).startsWith("HTTP/1.1 431");
         assertThat(http.get("/" + "p".repeat(10_000))).startsWith("HTTP/1.1 414");
         assertThat(http.get("/%zz")).startsWith("HTTP/1.1 400");
-        assertThat(http.send("POST", "/", "Content-Length: 100000")).startsWith("HTTP/1.1 413");
         assertThat(http.get("/broken")).startsWith("HTTP/1.1 500");
         assertThat(rest(send("GET /old HTTP/1.0\r\n\r\n"))).endsWith("path /old\n");
     }
