@@ -29,10 +29,15 @@ final class Excerpt {
         return cut(beginning, charsMax, value.length() - MASKED_CHARS_MAX);
     }
 
+    /** Returns the beginning of a message that may quote a value, such as an application's exception, without passwords. */
+    static String ofMessage(String message) {
+        return of(Passwords.masked(message));
+    }
+
     /** Returns the beginning of a refusal without secrets. Voters hide fewer of the values that they quote than the page does. */
     static String ofRefusal(String refusal) {
         boolean namesSecret = Arrays.stream(refusal.split("\\s+", -1)).anyMatch(SecretNames::isHiddenInText);
-        return of(Passwords.masked(namesSecret ? withoutValues(refusal) : refusal));
+        return ofMessage(namesSecret ? withoutValues(refusal) : refusal);
     }
 
     /** Returns a refusal up to the first value that it quotes. */

@@ -4,6 +4,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.statuspage.StatusReport.Problem;
 import dev.confab.internal.statuspage.StatusReport.Voter;
+import dev.confab.internal.text.Passwords;
 import dev.confab.runtime.Connection;
 import dev.confab.runtime.NodeReport;
 import dev.confab.settings.Rejection;
@@ -105,7 +106,7 @@ final class Problems {
         rejected.stream()
                 .limit(REJECTED_VALUES_MAX)
                 .forEach(rejection -> add(
-                        "This application does not take a value: " + Excerpt.of(rejection.toString()),
+                        "This application does not take a value: " + Excerpt.ofMessage(rejection.toString()),
                         "It goes on with the last good one. Correct the value, or undo the change."));
         if (rejected.size() > REJECTED_VALUES_MAX) {
             add(
@@ -124,6 +125,7 @@ final class Problems {
         for (NodeReport report : node.surveys().recentReports().get()) {
             if (!report.node().equals(self.name())) {
                 report.describe().stream()
+                        .map(Passwords::masked)
                         .distinct()
                         .forEach(text -> nodesByText
                                 .computeIfAbsent(text, any -> new ArrayList<>())

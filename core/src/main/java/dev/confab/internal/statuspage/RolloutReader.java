@@ -34,7 +34,7 @@ final class RolloutReader {
                 Excerpt.of(rollout.audience().toString()),
                 Excerpt.of(rollout.author()),
                 Excerpt.of(rollout.reason()),
-                Excerpt.of(rollout.note()),
+                Excerpt.ofMessage(rollout.note()),
                 keys.stream()
                         .limit(NAMES_MAX)
                         .map(ChangeReader::keyChange)
@@ -43,7 +43,7 @@ final class RolloutReader {
                 keys.size(),
                 rollout.nodes().stream().limit(NAMES_MAX).toList(),
                 rollout.nodes().size(),
-                Excerpt.of(rollout.localState()),
+                Excerpt.ofMessage(rollout.localState()),
                 rollout.phase().isOpen() ? "confab rollout abort " + rollout.id() : null);
     }
 

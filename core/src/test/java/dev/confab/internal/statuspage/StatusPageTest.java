@@ -165,6 +165,29 @@ final class StatusPageTest {
     }
 
     @Test
+    void shouldMaskAPasswordThatARejectionQuotes() throws IOException {
+        int port = TestCluster.freePorts(1).get(0);
+        try (Confab own = Confab.start(options(port).build()).awaitReady(TestCluster.PATIENCE)) {
+            Setting<String> url =
+                    own.map("app").setting("url", String.class, "").map(StatusPageTest::requireEmpty);
+
+            own.map("app").put("url", "redis://app:hunter2@cache").join();
+
+            assertThat(new Http(port).get("/"))
+                    .contains("cannot use redis://app:<hidden>@cache")
+                    .doesNotContain("hunter2");
+            assertThat(url.get()).isEmpty();
+        }
+    }
+
+    private static String requireEmpty(String url) {
+        if (!url.isEmpty()) {
+            throw new IllegalArgumentException("cannot use " + url);
+        }
+        return url;
+    }
+
+    @Test
     void shouldNameOtherNodesThatDoNotTakeAValue() {
         ConfabOptions options = ConfabOptions.builder()
                 .node("guest")

@@ -12,9 +12,24 @@ public final class Passwords {
     /** What stands in place of a secret. */
     public static final String HIDDEN = "<hidden>";
 
-    /** All that precedes the password in {@code scheme://user:password@host} and {@code jdbc:oracle:thin:user/password@host}. */
-    private static final Pattern USER = Pattern.compile(
-            "://[^\\s:/?#;\\[\"]*+:(?!\\d{1,5}(?:[/?#;,]|$))" + "|(?i:jdbc:oracle:\\w{3,4}:)[^\\s:/@]++/");
+    /** All that precedes a password that ends with {@code @}. */
+    private static final Pattern USER = Pattern.compile(String.join(
+            "|",
+            // scheme://user:password@host
+            "://[^\\s:/?#;\\[\"]*+:(?!\\d{1,5}(?:[/?#;,]|$))",
+            // redis://password@host
+            "rediss?://(?=[^\\s:/@]++@)",
+            // jdbc:oracle:thin:user/password@host
+            "(?i:jdbc:oracle:\\w{3,4}:)[^\\s:/@]++/",
+            // user/password@host:1521/service; a plain name after the @ is more often a version, as in
+            // actions/checkout@v4
+            "(?<![^\\s\"'=])[\\w$#]++/(?=[^\\s@]{1,128}+@(?://|\\(|[\\w.-]{1,255}+:\\d{1,5}+(?![\\w.])))",
+            // user:password@tcp(host)/database
+            "(?<![^\\s\"'=])[\\w.-]++:(?!//)(?=\\S{1,128}?@(?:tcp|unix)\\()"));
+
+    /** Parameters that only describe a secret, such as {@code token_type}, or that count or split text. */
+    private static final Pattern HARMLESS = Pattern.compile(
+            "(?i)(?:type|encoding|endpoint|length|name|timeout|ttl|enabled|tokenizer|max[-_]?tokens|token[-_]?ur[il])$");
 
     /** A name and its separator: {@code name=}, {@code "name":} or {@code name: }. */
     private static final Pattern NAME =
@@ -70,13 +85,17 @@ public final class Passwords {
         Matcher name = NAME.matcher(text);
         for (int from = 0; name.find(from); from = Math.max(copied, name.end())) {
             int start = name.end();
-            int end = SecretNames.isHiddenInText(name.group(1)) ? valueEnd(text, name.start(), start) : start;
+            int end = isSecretParameter(name.group(1)) ? valueEnd(text, name.start(), start) : start;
             if (end > start) {
                 masked.append(text, copied, start).append(HIDDEN);
                 copied = end;
             }
         }
         return copied == 0 ? text : masked.append(text, copied, text.length()).toString();
+    }
+
+    private static boolean isSecretParameter(String name) {
+        return SecretNames.isHiddenInText(name) && !HARMLESS.matcher(name).find();
     }
 
     private static int valueEnd(String text, int nameStart, int from) {

@@ -44,6 +44,10 @@ class PasswordsTest {
     @Test
     void shouldMaskPasswordsThatContainSeparators() {
         assertThat(Passwords.masked("amqp://app:a/b?c@mq/shop")).isEqualTo("amqp://app:<hidden>@mq/shop");
+        assertThat(Passwords.masked("scott/a:b@db:1521/shop")).isEqualTo("scott/<hidden>@db:1521/shop");
+        assertThat(Passwords.masked("scott/a;b@//db/shop")).isEqualTo("scott/<hidden>@//db/shop");
+        assertThat(Passwords.masked("redis://a,b@cache:6379")).isEqualTo("redis://<hidden>@cache:6379");
+        assertThat(Passwords.masked("app:a@b@tcp(db:3306)/shop")).isEqualTo("app:<hidden>@tcp(db:3306)/shop");
         assertThat(Passwords.masked("db;password={a;b}}c};x=1")).isEqualTo("db;password=<hidden>;x=1");
         assertThat(Passwords.masked("db;password=a&b c;x=1")).isEqualTo("db;password=<hidden>;x=1");
         assertThat(Passwords.masked("Plain required password=\"a b\";")).isEqualTo("Plain required password=<hidden>;");
@@ -56,6 +60,10 @@ class PasswordsTest {
         for (String value : List.of(
                 "",
                 "500ms",
+                "actions/checkout@v4",
+                "library/nginx@sha256:12ab",
+                "{\"max_tokens\": 100, \"tokenizer\": \"bpe\", \"passwordMinLength\": 8}",
+                "jdbc:mysql://db/shop?passwordCharacterEncoding=UTF-8&token_type=bearer",
                 "https://example.com:8443/@alice?mail=a@b",
                 "http://[::1]:80/@a",
                 "ssh://git@example.com:22/repo",
@@ -69,8 +77,20 @@ class PasswordsTest {
     @Test
     @Timeout(20)
     void shouldTakeLinearTime() {
-        for (String part :
-                List.of("a", " ", "://a:", "://", "a=", "pwd=;", "pwd={", "a ", "jdbc:oracle:thin:a/", "@")) {
+        for (String part : List.of(
+                "a",
+                " ",
+                "://a:",
+                "://",
+                "a=",
+                "pwd=;",
+                "pwd={",
+                "a ",
+                "jdbc:oracle:thin:a/",
+                "@",
+                "=a/",
+                "=a:",
+                "redis://")) {
             assertThat(Passwords.masked("x" + part.repeat(500_000 / part.length()) + "=1"))
                     .startsWith("x");
         }
