@@ -1,6 +1,7 @@
 package dev.confab.history;
 
 import dev.confab.internal.history.ComparisonText;
+import dev.confab.internal.text.Passwords;
 import dev.confab.internal.text.SecretNames;
 import java.util.Collections;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * What differs between two namespaces, or between two moments of one, sorted by key. Immutable.
@@ -56,10 +58,7 @@ public record Comparison(
         return new Comparison(from, to, added, changed, removed);
     }
 
-    /**
-     * Whether {@link #toText()} hides the value of that key. To hide more: {@code toText(key -> Comparison.isSecret(key) ||
-     * key.equals("license"))}.
-     */
+    /** Whether {@link #toText()} hides the whole value of that key. */
     public static boolean isSecret(String key) {
         return SecretNames.isHiddenInText(key);
     }
@@ -80,18 +79,23 @@ public record Comparison(
     /**
      * In the style of a unified diff, a line for each value, with what looks like a secret hidden: the values of keys such as
      * {@code db.password}, {@code db.pwd} or {@code credentials.github}, and passwords inside URLs and connection strings. This is a
-     * guess, and other secrets are shown: name your own with {@link #toText(Predicate)}. Empty if nothing differs.
+     * guess, and other secrets are shown: name your own with {@link #toTextAlsoHiding}. Empty if nothing differs.
      */
     public String toText() {
-        return toText(Comparison::isSecret);
+        return toTextAlsoHiding(key -> false);
+    }
+
+    /** As {@link #toText()}, with the values of those keys hidden too. */
+    public String toTextAlsoHiding(Predicate<String> isSecret) {
+        return new ComparisonText(this, isSecret.or(Comparison::isSecret)).text(Passwords::masked);
     }
 
     /**
-     * As {@link #toText()}, with the values of those keys hidden. Passwords inside other values are masked if the predicate accepts the
-     * key {@code password}, so {@code key -> false} shows everything.
+     * In the style of {@link #toText()}, but hides the values of exactly those keys. All other values are shown as they are, including
+     * passwords inside them. To hide more than {@code toText()} does, use {@link #toTextAlsoHiding}.
      */
     public String toText(Predicate<String> isSecret) {
-        return new ComparisonText(this, isSecret).text();
+        return new ComparisonText(this, isSecret).text(UnaryOperator.identity());
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.confab.history.Comparison;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A comparison as text. Immutable. */
@@ -11,7 +12,8 @@ public record ComparisonText(Comparison comparison, Predicate<String> isSecret) 
 
     public static final String HIDDEN = Passwords.HIDDEN;
 
-    public String text() {
+    /** Returns the unified diff; {@code mask} changes each value before it is printed. */
+    public String text(UnaryOperator<String> mask) {
         if (comparison.isEmpty()) {
             return "";
         }
@@ -20,17 +22,21 @@ public record ComparisonText(Comparison comparison, Predicate<String> isSecret) 
             String before = before(key);
             String after = after(key);
             if (before != null) {
-                text.append('-').append(key).append('=').append(cell(before)).append('\n');
+                text.append('-')
+                        .append(key)
+                        .append('=')
+                        .append(Escapes.cell(mask.apply(before)))
+                        .append('\n');
             }
             if (after != null) {
-                text.append('+').append(key).append('=').append(cell(after)).append('\n');
+                text.append('+')
+                        .append(key)
+                        .append('=')
+                        .append(Escapes.cell(mask.apply(after)))
+                        .append('\n');
             }
         }
         return text.toString();
-    }
-
-    private String cell(String value) {
-        return Escapes.cell(isSecret.test("password") ? Passwords.masked(value) : value);
     }
 
     public String jsonLines() {
