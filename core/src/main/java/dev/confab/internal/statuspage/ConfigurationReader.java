@@ -33,11 +33,11 @@ final class ConfigurationReader {
         this.hasValues = hasValues;
     }
 
-    /** Lists namespaces whose keys were all removed only if {@code hasEmptied}. */
-    Configuration read(PageQuery query, boolean hasEmptied) {
+    /** Lists namespaces whose keys were all removed only if {@code listsEmptyNamespaces}. */
+    Configuration read(PageQuery query, boolean listsEmptyNamespaces) {
         List<String> names = state.namespaceNames().stream()
                 .filter(name -> !SystemNamespaces.isReserved(name))
-                .filter(name -> hasEmptied || state.namespace(name).size() > 0)
+                .filter(name -> listsEmptyNamespaces || state.namespace(name).size() > 0)
                 .toList();
         String name = query.namespace();
         return name == null ? all(names, query) : one(names.size(), name, query);

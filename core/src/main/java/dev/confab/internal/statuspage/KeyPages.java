@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Finds a page of a namespace's sorted keys, and remembers it until a commit changes them, since the page refreshes itself. Thread-safe. */
@@ -33,7 +33,7 @@ final class KeyPages {
                 return known;
             }
         }
-        int matches = count(namespace, slice.search());
+        int matches = Search.count(namespace, slice.search());
         Page page = new Page(slice, slice.skipped() < matches ? keys(namespace, slice, matches) : List.of(), matches);
         synchronized (remembered) {
             if (remembered.size() >= REMEMBERED_MAX) {
@@ -44,16 +44,10 @@ final class KeyPages {
         return page;
     }
 
-    static int count(Namespace namespace, String search) {
-        if (search.isEmpty()) {
-            return namespace.size();
-        }
-        AtomicInteger count = new AtomicInteger();
-        namespace.values().forEachKey(key -> count.addAndGet(Search.matches(key, search) ? 1 : 0));
-        return count.get();
-    }
-
-    /** A sample splits the keys into ranges. Those before the slice are only counted, so a late page needs no sorted copy of them. */
+    /**
+     * A sample splits the keys into ranges. Those before the slice are only counted, so a late page needs no sorted copy of them.
+     * Skipping them in sorted batches would take a pass for each batch, which is too slow for a million keys.
+     */
     private static List<String> keys(Namespace namespace, Slice slice, int matches) {
         List<String> bounds = slice.skipped() == 0 ? List.of() : sample(namespace, slice.search(), matches);
         int[] sizes = rangeSizes(namespace, slice.search(), bounds);
@@ -93,7 +87,7 @@ final class KeyPages {
         return sizes;
     }
 
-    private static TreeSet<String> lowest(Namespace namespace, String search, @Nullable String after, long count) {
+    private static Set<String> lowest(Namespace namespace, String search, @Nullable String after, long count) {
         TreeSet<String> lowest = new TreeSet<>();
         namespace.values().forEachKey(key -> {
             boolean isInRange = (after == null || key.compareTo(after) > 0)

@@ -40,9 +40,9 @@ final class ReportReader {
      * Reads the report.
      *
      * @param hasValues whether values are shown, but for secrets
-     * @param hasEmptied whether namespaces without keys are listed
+     * @param listsEmptyNamespaces whether namespaces without keys are listed
      */
-    StatusReport read(PageQuery query, boolean hasValues, boolean hasEmptied) {
+    StatusReport read(PageQuery query, boolean hasValues, boolean listsEmptyNamespaces) {
         State state = node.reads().stableState();
         Recent recent = recentChanges.at(node.head());
         FleetReader fleet = new FleetReader(node);
@@ -64,7 +64,7 @@ final class ReportReader {
                 voters,
                 (int) ScheduleIndex.size(state),
                 pending.stream().map(ReportReader::pendingChange).toList(),
-                new ConfigurationReader(state, keyPages, hasValues).read(query, hasEmptied));
+                new ConfigurationReader(state, keyPages, hasValues).read(query, listsEmptyNamespaces));
     }
 
     private Self self() {

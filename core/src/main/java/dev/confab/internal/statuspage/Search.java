@@ -4,6 +4,7 @@ import dev.confab.internal.state.Namespace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
@@ -28,12 +29,22 @@ record Search(List<String> found, int unsearched) {
                 unsearched++;
             } else {
                 keysLeft -= namespace.size();
-                if (KeyPages.count(namespace, text) > 0) {
+                if (count(namespace, text) > 0) {
                     found.add(name);
                 }
             }
         }
         return new Search(List.copyOf(found), unsearched);
+    }
+
+    /** Counts the keys that contain the text. */
+    static int count(Namespace namespace, String text) {
+        if (text.isEmpty()) {
+            return namespace.size();
+        }
+        AtomicInteger count = new AtomicInteger();
+        namespace.values().forEachKey(key -> count.addAndGet(matches(key, text) ? 1 : 0));
+        return count.get();
     }
 
     /** Whether the name contains the text, ignoring case. */
