@@ -68,7 +68,7 @@ public final class ClusterView {
 
     /** Who leads, as far as this node knows. */
     public Optional<PeerId> leader() {
-        return route.leader().filter(leader -> isVoter() || !isGone(leader)); // only voters hear of elections
+        return route.confirmedLeader().filter(leader -> isVoter() || !isGone(leader)); // only voters hear of elections
     }
 
     private boolean isGone(PeerId node) {

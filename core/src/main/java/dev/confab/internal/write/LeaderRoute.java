@@ -36,6 +36,7 @@ public final class LeaderRoute implements Route {
     private final AtomicInteger turn = new AtomicInteger();
     private volatile @Nullable Membership member;
     private volatile @Nullable PeerId hint;
+    private volatile @Nullable PeerId confirmed; // the hint, if that node itself answered as the leader
 
     /** This node's ledger, and as whom it is counted there. */
     private record Membership(Ledger ledger, VoterId self) {
@@ -83,6 +84,12 @@ public final class LeaderRoute implements Route {
         return own == null ? Optional.ofNullable(hint) : own.leader();
     }
 
+    /** As {@link #leader}, but never on the word of a third node, which may be long out of date. */
+    public Optional<PeerId> confirmedLeader() {
+        Ledger own = voting();
+        return own == null ? Optional.ofNullable(confirmed) : own.leader();
+    }
+
     /**
      * This node's ledger where that votes, and so hears who leads. To one that was invited and not made a member no leader speaks,
      * nor to one that is a member no more and was not told; both would wait for one for a minute.
@@ -102,6 +109,8 @@ public final class LeaderRoute implements Route {
         PeerId target = voting == null ? leaderOrNext() : voting.leader().orElse(null);
         Optional<Address> address = target == null ? Optional.empty() : addresses.apply(target);
         if (target == null || target.equals(self) || address.isEmpty()) {
+            hint = null; // it may name a node that this one will never hear of
+            confirmed = null;
             return CompletableFuture.failedFuture(new NotLeaderException(null));
         }
         return transport
@@ -123,6 +132,7 @@ public final class LeaderRoute implements Route {
     /** What is said to be led by the one that was asked, or by this node, is old: to believe it would be to go round for ever. */
     private void learn(PeerId asked, @Nullable Throwable failure) {
         Throwable cause = cause(failure);
+        confirmed = cause == null ? asked : null;
         if (cause == null) {
             hint = asked;
         } else if (cause instanceof NotLeaderException notLeader) {

@@ -38,7 +38,11 @@ final class LeaderRouteTest {
         });
         PeerId known = PeerId.of("a");
         route = new LeaderRoute(
-                PeerId.of("d"), start("d"), peer -> Optional.of(other.advertised()), () -> List.of(known));
+                PeerId.of("d"),
+                start("d"),
+                peer -> Optional.of(other.advertised())
+                        .filter(address -> !peer.name().equals("unknown")),
+                () -> List.of(known));
     }
 
     private Transport start(String name) {
@@ -70,18 +74,43 @@ final class LeaderRouteTest {
     /** Proves that who led once and is told so by one that has not heard since goes on asking. */
     @Test
     void shouldNotTakeItselfForTheLeaderOnAnothersWord() {
-        byte[] leads = WireWriter.create()
-                .writeByte(1) // the format of answers
-                .writeByte(2) // not the leader
-                .writeString(SELF.node().name())
-                .toBytes();
-        answer = CompletableFuture.completedFuture(leads);
+        answer = redirectTo(SELF.node().name());
 
         assertThat(route.deliver(new byte[] {1}, Duration.ofSeconds(1))).failsWithin(Duration.ofSeconds(5));
         assertThat(route.leader()).isEmpty();
         assertThat(route.deliver(new byte[] {2}, Duration.ofSeconds(1))).failsWithin(Duration.ofSeconds(5));
 
         assertThat(arrived).hasSize(2);
+    }
+
+    /** An idle follower names the leader that it last wrote to, however long ago that was. */
+    @Test
+    void shouldAskAgainIfItIsReferredToAnUnknownNode() {
+        answer = redirectTo("unknown");
+
+        for (int i = 0; i < 3; i++) {
+            assertThat(route.deliver(new byte[] {1}, Duration.ofSeconds(1))).failsWithin(Duration.ofSeconds(5));
+        }
+
+        assertThat(arrived).hasSize(2);
+    }
+
+    @Test
+    void shouldNotReportALeaderThatItWasOnlyReferredTo() {
+        answer = redirectTo("b");
+
+        assertThat(route.deliver(new byte[] {1}, Duration.ofSeconds(1))).failsWithin(Duration.ofSeconds(5));
+
+        assertThat(route.leader()).contains(PeerId.of("b"));
+        assertThat(route.confirmedLeader()).isEmpty();
+    }
+
+    private static CompletableFuture<byte[]> redirectTo(String leader) {
+        return CompletableFuture.completedFuture(WireWriter.create()
+                .writeByte(1) // the format of answers
+                .writeByte(2) // not the leader
+                .writeString(leader)
+                .toBytes());
     }
 
     /** Proves that a voter waits for the leader of its group, as in an election, and bothers nobody. */
