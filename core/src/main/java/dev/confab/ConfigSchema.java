@@ -73,7 +73,7 @@ public final class ConfigSchema {
         return new ConfigSchema(node, namespace, context, true, conditions);
     }
 
-    /** Returns these rules, a change of which is a conflict if any of them was set or removed after that revision. */
+    /** Returns a handle whose writes end in a conflict if a rule was set or removed after that revision. */
     public ConfigSchema ifRevision(long revision) {
         Condition unchanged = new Condition.Unchanged(SystemNamespaces.schema(namespace), revision);
         return new ConfigSchema(node, namespace, context, isForced, List.of(unchanged));

@@ -26,7 +26,7 @@ public record NodeReport(
         problem.ifPresent(sentences::add);
         rejectedValues.forEach(rejection -> sentences.add(rejection.toString()));
         if (rejectedValueCount > rejectedValues.size()) {
-            sentences.add("values that are not taken: " + rejectedValueCount + " in all; the node's log names them");
+            sentences.add(rejectedValueCount + " rejected values in all; the node's log names them");
         }
         return List.copyOf(sentences);
     }

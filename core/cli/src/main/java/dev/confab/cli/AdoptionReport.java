@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What the nodes made of a write. Each node is in one of the first four. Immutable. */
+/** Which nodes applied or rejected a write. Each node is in exactly one of applied, rejecting, pending and silent. Immutable. */
 record AdoptionReport(
         SortedSet<String> applied,
-        SortedMap<String, String> rejecting,
+        NavigableMap<String, String> rejecting,
         SortedSet<String> pending,
         SortedSet<String> silent,
         List<PendingRestarts.Key> restarts) {
@@ -25,7 +25,7 @@ record AdoptionReport(
     /** Combines the answers about several revisions; for each node the worst one counts. */
     static AdoptionReport of(List<Adoption> adoptions, List<PendingRestarts.Key> restarts) {
         SortedSet<String> applied = new TreeSet<>();
-        SortedMap<String, String> rejecting = new TreeMap<>();
+        NavigableMap<String, String> rejecting = new TreeMap<>();
         SortedSet<String> pending = new TreeSet<>();
         SortedSet<String> silent = new TreeSet<>();
         for (Adoption adoption : adoptions) {

@@ -13,13 +13,14 @@ import picocli.CommandLine.Option;
 /** Shows what a command would change, asks before it changes more than one key, and writes exactly what it showed. Used once. */
 final class Approval {
 
-    /** As the revision of a write: whatever has changed meanwhile. */
+    /** Passed as the revision to write without a condition. */
     static final long ANY_REVISION = Long.MAX_VALUE;
 
     /** How often a write is planned while others keep changing its namespace. */
     static final int ATTEMPTS_MAX = 20;
 
-    private static final String TOO_BUSY = "the namespace changes all the time; --yes writes all the same";
+    private static final String TOO_BUSY =
+            "the namespace changed during every attempt; --yes writes without this check";
 
     @Option(
             names = {"-y", "--yes"},
@@ -96,7 +97,7 @@ final class Approval {
     /**
      * Shows the differences, and asks if that is needed.
      *
-     * @throws RefusedException if it is not to be
+     * @throws RefusedException if the user declines, or there is no terminal
      */
     void require(ConfabCommand program, Collection<Comparison> differences, RolloutNotices rollouts) {
         Console console = program.console();

@@ -2,6 +2,7 @@ package dev.confab.cli;
 
 import dev.confab.Status;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.Passwords;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.runtime.ClusterReport;
 import dev.confab.runtime.ClusterReport.Voter;
@@ -128,7 +129,7 @@ record Findings(Status own, ClusterReport cluster, PendingRestarts restarts) {
         String more = texts.size() > LINES_MAX ? prefix + (texts.size() - LINES_MAX) + " more, see --json\n" : "";
         return texts.stream()
                 .limit(LINES_MAX)
-                .map(text -> prefix + Escapes.line(text) + "\n")
+                .map(text -> prefix + Escapes.line(Passwords.masked(text)) + "\n")
                 .collect(Collectors.joining("", "", more));
     }
 }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description =
-                "Prints a value and a line break; without a key all of the namespace; without one all namespaces.",
+                "Prints a value and a line break. Without KEY, lists the keys; without NAMESPACE, the namespaces.",
         footer = {"", "Example:", "  confab get prod/acme/orders checkout.timeout"})
 final class GetCommand extends ClusterCommand {
 

@@ -37,7 +37,7 @@ final class LiteralArguments {
     private static int execute(ParseResult all) {
         for (ParseResult command = all; command != null; command = command.subcommand()) {
             requireOptionValues(command, all.originalArgs());
-            if (command != all && command.isUsageHelpRequested()) {
+            if (!command.equals(all) && command.isUsageHelpRequested()) {
                 requireHelpIsMeant(command, all.originalArgs());
             }
         }
@@ -76,7 +76,7 @@ final class LiteralArguments {
         if (given > 0 && hasRoom) {
             throw new ParameterException(
                     line,
-                    "-h or --help stands where a key or value may stand, so nothing was done;"
+                    "-h or --help could be a key or value here, so nothing was done;"
                             + " if it is one, put -- before it");
         }
     }

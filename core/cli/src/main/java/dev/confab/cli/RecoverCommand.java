@@ -55,7 +55,7 @@ final class RecoverCommand extends ProgramCommand {
         try {
             Recovered recovered = Confab.recover(options, recovery);
             return new Report(
-                    ExitCode.DONE, "recovered: " + text(recovered), "next: " + node.start() + "\n", json(recovered));
+                    ExitCode.DONE, "recovered: " + text(recovered), "next: " + node.nextStep() + "\n", json(recovered));
         } catch (RecoveryNotForcedException e) {
             return new Report(
                     ExitCode.REFUSED,

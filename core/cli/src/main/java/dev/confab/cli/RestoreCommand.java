@@ -41,7 +41,10 @@ final class RestoreCommand extends ProgramCommand {
                                         "revision", restored.head().revision(),
                                         "oldestRevision", restored.oldest(),
                                         "rollouts", restored.rollouts()))
-                        .with("next: " + node.start() + ". Start the others with empty directories\n", Json.object()));
+                        .with(
+                                "next: " + node.nextStep() + ". Give it the cluster name " + cluster
+                                        + ", and start the others with empty directories\n",
+                                Json.object()));
         return ExitCode.DONE;
     }
 }

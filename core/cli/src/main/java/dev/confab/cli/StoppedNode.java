@@ -36,7 +36,7 @@ final class StoppedNode {
     }
 
     /** What the user has to do next. */
-    String start() {
+    String nextStep() {
         return "start node " + name + " as user " + USER + " with the data directory " + directory
                 + "; it is the only voter then";
     }

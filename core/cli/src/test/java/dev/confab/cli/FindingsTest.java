@@ -27,9 +27,10 @@ final class FindingsTest {
                 new PendingRestarts(List.of(new PendingRestarts.Key("a", "prod", "db.url", "pool")), List.of("old")));
 
         assertThat(findings.problems()).isEmpty();
-        assertThat(findings.text())
-                .isEqualTo("note: old: a release before 0.3.0 cannot report its problems\n"
-                        + "note: a: db.url of prod needs a restart\n");
+        assertThat(findings.text()).isEqualTo("""
+                        note: old: a release before 0.3.0 cannot report its problems
+                        note: a: db.url of prod needs a restart
+                        """);
         assertThat(Json.write(findings.json("a"))).contains("\"key\":\"db.url\",\"bean\":\"pool\"");
     }
 
@@ -60,6 +61,13 @@ final class FindingsTest {
         assertThat(findings(List.of(new Voter("a", Optional.empty(), false)), List.of(), List.of("a"))
                         .problems())
                 .containsExactly("no voter answers; the last known ones are a: start them");
+    }
+
+    @Test
+    void shouldMaskAPasswordInWhatANodeReports() {
+        Findings findings = findings(VOTERS, List.of(report("a", "cannot parse redis://app:hunter2@db")), List.of());
+
+        assertThat(findings.text()).contains("redis://app:").doesNotContain("hunter2");
     }
 
     private static Findings findings(List<Voter> voters, List<NodeReport> reports, List<String> silent) {

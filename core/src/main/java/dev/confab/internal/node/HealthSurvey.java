@@ -26,7 +26,7 @@ final class HealthSurvey {
     private static final String SUBJECT = "node.health";
 
     /** How many nodes are asked who votes. */
-    private static final int WITNESSES_MAX = 32;
+    private static final int ASKED_MAX = 32;
 
     private final NodeContext context;
     private final Survey survey;
@@ -57,7 +57,7 @@ final class HealthSurvey {
                 .askSilent()
                 .thenComposeAsync(done -> inspection.askSilent(), loop)
                 .thenComposeAsync(done -> inspection.askOutdated(), loop)
-                .thenComposeAsync(done -> VoterSurvey.ask(context.transport(), inspection.witnesses()), loop)
+                .thenComposeAsync(done -> VoterSurvey.ask(context.transport(), inspection.nodesToAskForVoters()), loop)
                 .thenApplyAsync(inspection::report, loop);
     }
 
@@ -102,11 +102,11 @@ final class HealthSurvey {
         }
 
         /** The nodes that run, those that seem to vote first. */
-        List<Address> witnesses() {
+        List<Address> nodesToAskForVoters() {
             return nodes.stream()
                     .filter(node -> outdated.contains(name(node)) || saysItVotes(name(node)))
                     .sorted(Comparator.comparing(node -> !(node.isVoter() || saysItVotes(name(node)))))
-                    .limit(WITNESSES_MAX)
+                    .limit(ASKED_MAX)
                     .map(node -> node.member().address())
                     .toList();
         }

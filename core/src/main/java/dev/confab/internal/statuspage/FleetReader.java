@@ -128,6 +128,8 @@ final class FleetReader {
         if (names.isEmpty()) {
             names = peers.stream()
                     .filter(peer -> peer.isVoter() && peer.member().state() != MemberState.LEFT)
+                    .filter(peer ->
+                            peer.head().epoch().compareTo(head.epoch()) >= 0) // else it was lost before a recovery
                     .map(peer -> peer.member().id().name())
                     .toList();
         }

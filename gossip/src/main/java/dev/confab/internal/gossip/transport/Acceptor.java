@@ -1,11 +1,15 @@
 package dev.confab.internal.gossip.transport;
 
+import dev.confab.gossip.wire.Address;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
@@ -58,9 +62,19 @@ final class Acceptor extends ChannelInitializer<Channel> {
     private void trackInbound(Channel channel, Hello peer) {
         if (!peer.isSameNodeAs(connectionContext.self())) {
             ConnectionFailures failures = connectionContext.failures();
-            failures.onInboundOpened(peer.advertised());
-            channel.closeFuture().addListener(closed -> failures.onInboundClosed(peer.advertised()));
+            List<Address> addresses = List.of(peer.advertised(), datagramSource(channel, peer));
+            addresses.forEach(failures::onInboundOpened);
+            channel.closeFuture().addListener(closed -> addresses.forEach(failures::onInboundClosed));
         }
+    }
+
+    /** Datagrams name an IP address as their sender, also if the peer advertises a host name. */
+    private static Address datagramSource(Channel channel, Hello peer) {
+        return channel.remoteAddress() instanceof InetSocketAddress remote
+                ? new Address(
+                        NetUtil.toAddressString(remote.getAddress()),
+                        peer.advertised().port())
+                : peer.advertised();
     }
 
     private void makeRoomAmongTheSilent(int max) {

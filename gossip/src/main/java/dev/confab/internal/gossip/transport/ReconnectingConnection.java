@@ -148,7 +148,7 @@ final class ReconnectingConnection {
         } else {
             LOG.debug("[{}] attempt {} to reach {} failed: {}", connectionContext.node(), attempts, to, lastReason);
             if (peer == null && state == ConnectionState.RECONNECTING && !lastReason.equals(reasonBefore)) {
-                tell(lastReason); // a seed that was down at first may be up by now, with a wrong certificate
+                notifyListeners(lastReason); // a seed that was down at first may be up by now, with a wrong certificate
             }
             become(ConnectionState.RECONNECTING, lastReason);
             retryAfter(backoff.nextNanos());
@@ -248,11 +248,11 @@ final class ReconnectingConnection {
     private void become(ConnectionState next, @Nullable String reason) {
         if (state != next) {
             state = next;
-            tell(reason);
+            notifyListeners(reason);
         }
     }
 
-    private void tell(@Nullable String reason) {
+    private void notifyListeners(@Nullable String reason) {
         events.accept(new OutboundConnectionEvent(to, peer, state, reason, isNobodyThere));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.gossip.transport.ClusterSecret;
+import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.transport.tls.KeyMaterial;
 import dev.confab.internal.gossip.transport.tls.NodeCertificates;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both ends of a connection name the cause of its failure. A side is written as its certificate, key and authority. */
 final class HandshakeFailureTest {
@@ -99,10 +101,11 @@ final class HandshakeFailureTest {
         }
     }
 
-    @Test
-    void shouldNameAPeerWithAnotherSecret() {
-        try (Transport a = startWithSecret("a");
-                Transport b = startWithSecret("b")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "localhost"})
+    void shouldNameAPeerWithAnotherSecret(String advertisedHost) {
+        try (Transport a = startWithSecret("a", advertisedHost);
+                Transport b = startWithSecret("b", "127.0.0.1")) {
             assertThat(send(a, b)).succeedsWithin(LONG);
 
             await().untilAsserted(() -> {
@@ -110,7 +113,7 @@ final class HandshakeFailureTest {
                 assertThat(b.failures().orElseThrow().ofPeers())
                         .singleElement()
                         .asString()
-                        .contains(a.advertised().toString(), "cluster secret");
+                        .contains("127.0.0.1:" + a.advertised().port(), "cluster secret");
             });
         }
     }
@@ -188,10 +191,12 @@ final class HandshakeFailureTest {
         return from.send(to.advertised(), "x", new byte[0]);
     }
 
-    private static Transport startWithSecret(String node) {
+    private static Transport startWithSecret(String node, String advertisedHost) {
         ClusterSecret secret = ClusterSecret.fromFile(openssl.write("secret", node.repeat(32)));
-        return NettyTransport.start(
-                TransportOptions.builder("shop", PeerId.of(node)).secret(secret).build());
+        return NettyTransport.start(TransportOptions.builder("shop", PeerId.of(node))
+                .advertise(new Address(advertisedHost, 0))
+                .secret(secret)
+                .build());
     }
 
     private static Transport start(String node, String side) {
