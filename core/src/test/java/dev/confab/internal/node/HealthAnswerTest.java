@@ -39,7 +39,7 @@ final class HealthAnswerTest {
             // then
             assertThat(bytes.length).as("seed %d", seed).isLessThan(30_000);
             assertThat(received.rejectedValues()).hasSize(HealthAnswer.REJECTIONS_MAX);
-            assertThat(received.describe()).last().asString().contains("99 in all");
+            assertThat(received.describe()).last().asString().contains("99 rejected values");
         }
     }
 
