@@ -8,6 +8,7 @@ import dev.confab.settings.Default;
 import java.io.InputStream;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,8 +34,10 @@ public class Main {
             page = "127.0.0.1:" + free.getLocalPort();
         }
         ConfabOptions options = ConfabOptions.builder().dataDirectory(Path.of(arguments[0])).statusPage(page).build();
+        URLConnection browser = URI.create("http://" + page + "/").toURL().openConnection();
+        browser.setRequestProperty("Accept", "text/html");
         try (Confab confab = Confab.start(options).awaitReady(Duration.ofSeconds(30));
-                InputStream html = URI.create("http://" + page + "/").toURL().openStream()) {
+                InputStream html = browser.getInputStream()) {
             ConfigMap map = confab.map("app");
             map.put("pool.size", "4").join();
             System.out.println(map.bind("pool", Pool.class).get());

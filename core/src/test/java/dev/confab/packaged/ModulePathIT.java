@@ -46,7 +46,7 @@ final class ModulePathIT {
         ChildJvm.Ended restarted = ChildJvm.sameJdk().with(yaml).run("-p", main);
 
         assertThat(alone.err() + restarted.err()).isEmpty();
-        assertThat(alone.out().lines()).startsWith("Pool[size=4]", "twice 8", "page");
+        assertThat(alone.out().lines().toList()).startsWith("Pool[size=4]", "twice 8", "page");
         assertThat(alone.out()).contains("requires org.snakeyaml.engine");
         assertThat(restarted.out().lines()).containsExactly("Pool[size=4]", "twice 8", "page", "{a=1}");
     }
