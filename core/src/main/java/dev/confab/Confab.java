@@ -137,7 +137,7 @@ public final class Confab implements AutoCloseable {
      * histories, which are never merged. Blocks for the survey, about four election timeouts, and some seconds more.
      *
      * @return what is kept, and what may be lost
-     * @throws IllegalStateException where a majority is there, where another node has more, or where it was not forced (a {@link
+     * @throws IllegalStateException if a majority answers, if another node has more, or if it was not forced (a {@link
      *     dev.confab.runtime.RecoveryNotForcedException}); nothing is changed then
      */
     public static Recovered recover(ConfabOptions options, Recovery recovery) {

@@ -76,6 +76,7 @@ public final class NodeCertificates implements AutoCloseable {
         return problems;
     }
 
+    /** File events and modification times miss the symbolic links that Kubernetes swaps, so the content is compared. */
     private void poll() {
         try {
             while (true) {
