@@ -31,6 +31,7 @@ module dev.confab {
     requires static spring.core;
 
     exports dev.confab;
+    exports dev.confab.access;
     exports dev.confab.format;
     exports dev.confab.history;
     exports dev.confab.metrics;

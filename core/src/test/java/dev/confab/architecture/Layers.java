@@ -13,6 +13,7 @@ public final class Layers {
     /** What programs use. They may name each other and internals. */
     public static final Set<String> API = Set.of(
             "dev.confab",
+            "dev.confab.access",
             "dev.confab.format",
             "dev.confab.gossip",
             "dev.confab.gossip.membership",
@@ -38,14 +39,14 @@ public final class Layers {
             Set.of("access", "text"),
             Set.of("concurrent", "gossip.wire", "journal", "schema"),
             Set.of("gossip.broadcast", "gossip.membership", "gossip.transport", "state", "validation"),
-            Set.of("format", "gossip", "raft", "replica", "source"),
+            Set.of("format", "gossip", "raft", "replica", "source", "token"),
             Set.of("history", "watch"),
             Set.of("settings"),
             Set.of("local"),
             Set.of("write"),
             Set.of("leader"),
             Set.of("voters"),
-            Set.of("health", "rollout", "usage"),
+            Set.of("health", "permissions", "rollout", "usage"),
             Set.of("node"),
             Set.of("statuspage"));
 
@@ -74,6 +75,8 @@ public final class Layers {
             "text",
             Pattern.compile("dev\\.harrel(\\..*)?"),
             "validation",
+            Pattern.compile("com\\.nimbusds(\\..*)?"),
+            "token",
             Pattern.compile("io\\.atomix(\\..*)?"),
             "raft",
             Pattern.compile("com\\.esotericsoftware\\.(?!kryo\\.kryo5(\\.|$)).*"),
@@ -94,6 +97,7 @@ public final class Layers {
             "dev.confab.internal.gossip.wire",
             "dev.confab.internal.schema",
             "dev.confab.internal.state",
+            "dev.confab.internal.state.access",
             "dev.confab.internal.state.codec",
             "dev.confab.internal.state.rollout",
             "dev.confab.internal.validation");

@@ -1,6 +1,7 @@
 package dev.confab.internal.raft;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.state.access.Caller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,11 @@ public interface Ledger extends AutoCloseable {
      *     completes on a thread of the engine: hand off before doing anything that may block.
      */
     CompletableFuture<List<Answer>> propose(byte[] items);
+
+    /** As {@link #propose(byte[])}, for the writes of an application on this or another node. */
+    default CompletableFuture<List<Answer>> propose(Caller caller, byte[] items) {
+        return propose(items);
+    }
 
     /** Who leads, as far as this voter knows. */
     Optional<PeerId> leader();

@@ -1,0 +1,42 @@
+package dev.confab.internal.state.access;
+
+import java.util.List;
+
+/**
+ * Who sent a command, as the leader has proven it. Immutable.
+ *
+ * @param principal a certificate, or the user of a token; empty if nothing is proven, as without TLS
+ * @param groups the principals of a token's groups
+ */
+public record Caller(Role role, String principal, List<String> groups) {
+
+    /** The leader itself, for the commands that it proposes of its own accord. */
+    public static final Caller LEADER = new Caller(Role.LEADER, "", List.of());
+
+    /** A member of which nothing is proven. */
+    public static final Caller ANONYMOUS = new Caller(Role.MEMBER, "", List.of());
+
+    /** What a caller may do without a grant. */
+    public enum Role {
+        /** Nothing. */
+        MEMBER,
+        /** It has a voter's certificate and sent no token, so it administers everything. */
+        VOTER,
+        /** It may also propose the leader's commands. */
+        LEADER
+    }
+
+    public Caller {
+        groups = List.copyOf(groups);
+    }
+
+    /** A node that sent no token. */
+    public static Caller ofCertificate(String name, boolean mayVote) {
+        return new Caller(mayVote ? Role.VOTER : Role.MEMBER, "cert:" + name, List.of());
+    }
+
+    /** The holder of a valid token; the arguments are principals, such as {@code user:alice}. */
+    public static Caller ofToken(String user, List<String> groups) {
+        return new Caller(Role.MEMBER, user, groups);
+    }
+}
