@@ -102,7 +102,7 @@ final class RejectedRequests {
         if (decision instanceof Decision.Refused refused) {
             return String.valueOf(refused.toException().getMessage());
         } else if (decision instanceof Decision.Invalid invalid) {
-            return String.valueOf(invalid.toException().getMessage());
+            return String.valueOf(invalid.toFailure().getMessage());
         } else if (decision instanceof Decision.Denied denied) {
             return denied.message();
         }

@@ -1,5 +1,6 @@
 package dev.confab.internal.raft;
 
+import dev.confab.access.Denial;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.state.access.Caller;
 import java.time.Duration;
@@ -32,6 +33,11 @@ public interface Ledger extends AutoCloseable {
     /** As {@link #propose(byte[])}, for the writes of an application on this or another node. */
     default CompletableFuture<List<Answer>> propose(Caller caller, byte[] items) {
         return propose(items);
+    }
+
+    /** What this voter denied or would have denied since it started, the most recent first. */
+    default List<Denial> denials() {
+        return List.of();
     }
 
     /** Who leads, as far as this voter knows. */

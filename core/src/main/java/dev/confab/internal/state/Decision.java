@@ -1,5 +1,6 @@
 package dev.confab.internal.state;
 
+import dev.confab.internal.state.access.MissingRight;
 import dev.confab.model.InvalidValueException;
 import dev.confab.model.Limit;
 import dev.confab.model.LimitExceededException;
@@ -30,7 +31,7 @@ public sealed interface Decision {
     }
 
     /**
-     * Values break rules; nothing was written. Immutable.
+     * Values break rules, or the caller lacks a right; nothing was written. Immutable.
      *
      * @param violations the first of them
      * @param count how many there are
@@ -46,6 +47,13 @@ public sealed interface Decision {
 
         public InvalidValueException toException() {
             return new InvalidValueException(violations, count);
+        }
+
+        /** What the caller gets: a {@code PermissionDeniedException} for a {@link MissingRight}, else {@link #toException}. */
+        public RuntimeException toFailure() {
+            return MissingRight.in(this)
+                    .<RuntimeException>map(MissingRight::toException)
+                    .orElseGet(this::toException);
         }
 
         /** Returns as many of the violations as are remembered, and one at least. */

@@ -37,7 +37,21 @@ public final class SystemNamespaces {
 
     private static final String CANDIDATES = PREFIX + "candidates/";
 
+    /** Whether grants are enforced; see {@link dev.confab.internal.state.access.Grants}. */
+    public static final String ACCESS_MODE = PREFIX + "access-mode";
+
+    private static final String ACCESS = PREFIX + "access/";
+
     private SystemNamespaces() {}
+
+    /** Holds the grants for that namespace: principal to right. */
+    public static String access(String namespace) {
+        return ACCESS + namespace;
+    }
+
+    public static boolean isAccess(String namespace) {
+        return namespace.startsWith(ACCESS);
+    }
 
     public static boolean isReserved(String namespace) {
         return namespace.startsWith(PREFIX);

@@ -1,6 +1,7 @@
 package dev.confab.internal.state.access;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Who sent a command, as the leader has proven it. Immutable.
@@ -28,6 +29,11 @@ public record Caller(Role role, String principal, List<String> groups) {
 
     public Caller {
         groups = List.copyOf(groups);
+    }
+
+    /** The principal and its groups. */
+    public List<String> principals() {
+        return Stream.concat(Stream.of(principal), groups.stream()).toList();
     }
 
     /** A node that sent no token. */
