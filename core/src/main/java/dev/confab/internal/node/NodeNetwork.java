@@ -46,6 +46,7 @@ final class NodeNetwork {
                 .incarnation(incarnation)
                 .peerIdentity(peerIdentity)
                 .supportedRules(Rules.NEWEST)
+                .subjectRules(SubjectRules::of)
                 .admission(admission);
         if (options.advertise() != null) {
             builder.advertise(options.advertise());

@@ -1,8 +1,12 @@
 package dev.confab.gossip.transport;
 
 import dev.confab.internal.gossip.transport.TlsAccess;
+import dev.confab.internal.gossip.transport.VoterNames;
 import dev.confab.internal.gossip.transport.tls.TlsFiles;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * How connections are protected: TLS 1.3 by the JDK's own implementation, with a certificate on both sides. Whoever holds a
@@ -18,13 +22,25 @@ import java.nio.file.Path;
 public final class Tls {
 
     static {
-        TlsAccess.TLS.register(tls -> tls.files);
+        TlsAccess.TLS.register(new TlsAccess() {
+            @Override
+            public TlsFiles files(Tls tls) {
+                return tls.files;
+            }
+
+            @Override
+            public VoterNames voters(Tls tls) {
+                return tls.voters;
+            }
+        });
     }
 
     private final TlsFiles files;
+    private final VoterNames voters;
 
-    private Tls(TlsFiles files) {
+    private Tls(TlsFiles files, VoterNames voters) {
         this.files = files;
+        this.voters = voters;
     }
 
     /**
@@ -35,7 +51,7 @@ public final class Tls {
      * @throws IllegalArgumentException if a file cannot be read or is not what is expected; the message says which
      */
     public static Tls pem(Path certificate, Path key, Path authority) {
-        return new Tls(TlsFiles.pem(certificate, key, authority));
+        return new Tls(TlsFiles.pem(certificate, key, authority), VoterNames.UNSET);
     }
 
     /**
@@ -45,6 +61,21 @@ public final class Tls {
      * @throws IllegalArgumentException if a store cannot be read or is not what is expected; the message says which
      */
     public static Tls pkcs12(Path keyStore, char[] keyPassword, Path trustStore, char[] trustPassword) {
-        return new Tls(TlsFiles.pkcs12(keyStore, keyPassword, trustStore, trustPassword));
+        return new Tls(TlsFiles.pkcs12(keyStore, keyPassword, trustStore, trustPassword), VoterNames.UNSET);
+    }
+
+    /**
+     * Returns this, for a node that believes only these certificates about what the cluster has agreed. Only they may found a cluster, vote
+     * or recover, and they administer everything. A certificate's name is its first URI, else its first DNS name, else its common name.
+     * Give all nodes the same names.
+     *
+     * @throws IllegalArgumentException if there is no name, or one is blank
+     */
+    public Tls voters(String... certificateNames) {
+        if (certificateNames.length == 0 || Stream.of(certificateNames).anyMatch(String::isBlank)) {
+            throw new IllegalArgumentException(
+                    "voters must be one or more names of certificates, were " + List.of(certificateNames));
+        }
+        return new Tls(files, new VoterNames(new TreeSet<>(List.of(certificateNames))));
     }
 }

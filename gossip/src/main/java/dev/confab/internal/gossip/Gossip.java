@@ -35,6 +35,7 @@ public final class Gossip implements Steppable {
     private final GossipMessenger gossipMessenger;
     private final FormationEndpoint formation;
     private final MembershipEndpoint membership;
+    private final VoterFinder voterFinder;
     private final BroadcastEndpoint broadcast;
     private volatile boolean isOpen;
 
@@ -60,6 +61,7 @@ public final class Gossip implements Steppable {
         this.gossipMessenger = new GossipMessenger(transport, loop, this, nanoTime, listener);
         this.formation = new FormationEndpoint(formation, gossipMessenger, listener::onFormation);
         this.membership = new MembershipEndpoint(self, options, entries, viewAge, gossipMessenger, random, listener);
+        this.voterFinder = new VoterFinder(transport, membership, gossipMessenger);
         this.broadcast = new BroadcastEndpoint(entries, membership, gossipMessenger, random, listener);
     }
 
@@ -68,6 +70,7 @@ public final class Gossip implements Steppable {
         isOpen = true;
         membership.open(this::onHead);
         formation.open();
+        voterFinder.open();
         broadcast.open();
     }
 
@@ -77,6 +80,7 @@ public final class Gossip implements Steppable {
         if (!gossipMessenger.isSilent()) {
             formation.onTick();
             membership.onTick();
+            voterFinder.onTick();
             broadcast.onTick();
         }
     }
@@ -85,7 +89,9 @@ public final class Gossip implements Steppable {
     public long nanosUntilDue() {
         return gossipMessenger.isSilent()
                 ? NEVER
-                : Math.min(formation.nanosUntilDue(), Math.min(membership.nanosUntilDue(), broadcast.nanosUntilDue()));
+                : Math.min(
+                        Math.min(formation.nanosUntilDue(), voterFinder.nanosUntilDue()),
+                        Math.min(membership.nanosUntilDue(), broadcast.nanosUntilDue()));
     }
 
     /** Pushes entries that were committed here, in their order, down the tree: as few messages as their size allows. */
@@ -124,6 +130,11 @@ public final class Gossip implements Steppable {
     /** The other nodes that are worth sending to: those not known to be gone. Thread-safe. */
     public List<Member> peers() {
         return membership.peers();
+    }
+
+    /** See {@link VoterFinder#candidates}. Thread-safe. */
+    public List<Member> voterCandidates() {
+        return voterFinder.candidates();
     }
 
     /** All known nodes by name, this one and the gone included; a view. Thread-safe. */
@@ -177,7 +188,8 @@ public final class Gossip implements Steppable {
         Member self = membership.self();
         return hello.node().equals(self.id())
                 && !hello.advertised().equals(self.address())
-                && hello.incarnation() < startIncarnation;
+                && hello.incarnation() < startIncarnation
+                && (!transport.voters().isSet() || hello.certificate().equals(transport.certificate()));
     }
 
     /** From here on this node is silent, or the two would go on contradicting each other. */

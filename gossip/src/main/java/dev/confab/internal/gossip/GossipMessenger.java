@@ -4,6 +4,8 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.TransportException;
+import dev.confab.internal.gossip.transport.VoterNames;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -35,6 +37,16 @@ final class GossipMessenger {
 
     long nanoTime() {
         return nanoTime.getAsLong();
+    }
+
+    /** The certificates that may vote. Thread-safe. */
+    VoterNames voters() {
+        return transport.voters();
+    }
+
+    /** See {@link Transport#peerAt}. Thread-safe. */
+    Optional<Hello> peerAt(Address to) {
+        return transport.peerAt(to);
     }
 
     /** Runs that on the node loop. Thread-safe. */

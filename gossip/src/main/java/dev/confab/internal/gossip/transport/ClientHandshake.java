@@ -66,7 +66,7 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
 
     private void welcome(ChannelHandlerContext context, Frame.Greeting greeting) {
         try {
-            Hello peer = HelloCodec.read(greeting, connectionContext.hello());
+            Hello peer = connectionContext.readHello(context.pipeline(), greeting);
             cancelDeadline();
             connectionContext.trust(context.pipeline(), peer);
             context.pipeline().addFirst(new KeepAlive.OfDialer(connectionContext.keepAliveTimer()));

@@ -1,10 +1,12 @@
 package dev.confab.internal.gossip.transport;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.transport.tls.CertificateNames;
 import dev.confab.internal.gossip.transport.tls.KeyMaterial;
 import dev.confab.internal.gossip.transport.tls.NodeCertificates;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
+import io.netty.handler.ssl.SslHandler;
 import java.util.Optional;
 
 /**
@@ -26,7 +28,16 @@ record ConnectionContext(
 
     /** What this node says of itself by now. */
     Hello hello() {
-        return self.with(options.peerIdentity().get());
+        return self.with(options.peerIdentity().get())
+                .provenAs(keyMaterial().map(KeyMaterial::name).orElse(""));
+    }
+
+    /** Reads the hello of the other end of a connection, and adds the name of its certificate. Throws as {@link HelloCodec#read}. */
+    Hello readHello(ChannelPipeline pipeline, Frame.Greeting greeting) {
+        SslHandler tls = pipeline.get(SslHandler.class);
+        return HelloCodec.read(greeting, hello())
+                .provenAs(
+                        tls == null ? "" : CertificateNames.ofPeer(tls.engine().getSession()));
     }
 
     /** What a new connection is protected with; empty without TLS. */

@@ -134,7 +134,11 @@ final class DatagramPort {
             Frame.Greeting greeting = new Frame.Greeting(reader.readBytes(SealedDatagram.BYTES_MAX));
             Hello hello = HelloCodec.read(greeting, connectionContext.hello());
             String subject = reader.readString(Frame.SUBJECT_BYTES_MAX);
-            connectionContext.subjectHandlers().deliver(hello, subject, reader.readRaw(reader.remaining()));
+            if (!connectionContext
+                    .subjectHandlers()
+                    .deliverDatagram(hello, subject, reader.readRaw(reader.remaining()))) {
+                throw new MalformedException("a datagram must carry a probe, carried " + subject);
+            }
         } catch (MalformedException | HelloCodec.StrangerException e) {
             connectionContext
                     .rejections()

@@ -44,7 +44,11 @@ final class HelloCodec {
         if (clusterId != null) {
             writer.writeLong(clusterId.getMostSignificantBits()).writeLong(clusterId.getLeastSignificantBits());
         }
-        return new Frame.Greeting(hello.supportedRules().write(writer).toBytes());
+        hello.supportedRules().write(writer);
+        if (hello.wantsSignatures()) {
+            writer.writeBoolean(true);
+        }
+        return new Frame.Greeting(writer.toBytes());
     }
 
     /** Throws {@link MalformedException} where this is no hello, {@link StrangerException} where it is none of ours. */
@@ -79,7 +83,9 @@ final class HelloCodec {
                     new Address(reader.readString(TEXT_BYTES_MAX), reader.readCount(65_535)),
                     reader.readLong(),
                     new PeerIdentity(reader.readLong(), readClusterId(reader)),
-                    readSupportedRules(reader));
+                    readSupportedRules(reader),
+                    reader.remaining() > 0 && reader.readBoolean(),
+                    "");
         } catch (IllegalArgumentException e) {
             throw new MalformedException(e.getMessage(), e);
         }

@@ -44,7 +44,7 @@ final class InMemoryTransport implements Transport {
                 options.incarnation(),
                 PeerIdentity.NONE,
                 options.supportedRules());
-        this.subjectHandlers = new SubjectHandlers(options.node());
+        this.subjectHandlers = new SubjectHandlers(options.node(), options.subjectGuard());
         this.thread = new ScheduledThreadPoolExecutor(1, task -> daemon(task, "confab-" + options.node() + "-io"));
         thread.setRemoveOnCancelPolicy(true);
     }
@@ -134,7 +134,7 @@ final class InMemoryTransport implements Transport {
             throw new TransportException(Kind.REFUSED, to + " refused this node: " + refusal.get());
         }
         LocalDelivery delivery =
-                new LocalDelivery(hello(), target.subjectHandlers, target.thread, thread, options.limits());
+                new LocalDelivery(this::hello, target.subjectHandlers, target.thread, thread, options.limits());
         Link link = new Link(target, delivery);
         links.put(to, link);
         become(to, target.self, ConnectionState.CONNECTED, null);

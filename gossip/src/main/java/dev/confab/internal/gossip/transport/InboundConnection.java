@@ -49,7 +49,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<Frame> {
     /** The other side's identity has changed; it stays the same node. */
     private void greeted(ChannelHandlerContext context, Frame.Greeting greeting) {
         try {
-            Hello now = HelloCodec.read(greeting, connectionContext.hello());
+            Hello now = connectionContext.readHello(context.pipeline(), greeting);
             if (!now.isSameNodeAs(from)) {
                 throw new MalformedException("a second hello must be of the same node, " + from + ", was " + now);
             }

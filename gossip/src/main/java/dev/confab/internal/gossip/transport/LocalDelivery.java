@@ -9,6 +9,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalDelivery {
 
-    private final Hello from;
+    private final Supplier<Hello> from;
     private final SubjectHandlers target;
     private final ScheduledExecutorService targetThread;
     private final ScheduledExecutorService timers;
@@ -26,7 +27,7 @@ final class LocalDelivery {
 
     /** Deadlines run on {@code timers}, which belongs to the sender. */
     LocalDelivery(
-            Hello from,
+            Supplier<Hello> from,
             SubjectHandlers target,
             ScheduledExecutorService targetThread,
             ScheduledExecutorService timers,
@@ -43,7 +44,7 @@ final class LocalDelivery {
         submit(done, payload.length, () -> {
             budget.release(payload.length);
             done.complete(null);
-            target.deliver(from, subject, payload.clone());
+            target.deliver(from.get(), subject, payload.clone());
         });
         return done;
     }
@@ -52,7 +53,7 @@ final class LocalDelivery {
         CompletableFuture<byte[]> reply = new CompletableFuture<>();
         submit(reply, payload.length, () -> {
             budget.release(payload.length);
-            target.answer(from, subject, payload.clone())
+            target.answer(from.get(), subject, payload.clone())
                     .whenComplete((answer, failure) -> settle(reply, answer, failure));
         });
         return reply.isDone() ? reply : withDeadline(reply, subject, deadline);

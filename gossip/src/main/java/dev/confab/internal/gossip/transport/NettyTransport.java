@@ -68,8 +68,10 @@ public final class NettyTransport implements Transport {
                 advertised,
                 options.incarnation(),
                 PeerIdentity.NONE,
-                options.supportedRules());
-        SubjectHandlers subjectHandlers = new SubjectHandlers(options.node());
+                options.supportedRules(),
+                options.voters().isSet(),
+                "");
+        SubjectHandlers subjectHandlers = new SubjectHandlers(options.node(), options.subjectGuard());
         this.connectionContext = new ConnectionContext(
                 self,
                 options,
@@ -83,7 +85,7 @@ public final class NettyTransport implements Transport {
                 new KeepAliveTimer(loop, options.silenceMax()));
         this.resolver = new HostResolver("confab-" + options.node() + "-dns");
         this.dialer = new Dialer(connectionContext, resolver);
-        this.toSelf = new LocalDelivery(self, subjectHandlers, loop, loop, options.limits());
+        this.toSelf = new LocalDelivery(connectionContext::hello, subjectHandlers, loop, loop, options.limits());
         this.datagrams = options.secret()
                 .map(secret -> DatagramPort.open(connectionContext, secret, bound, group))
                 .orElse(null);
@@ -194,12 +196,25 @@ public final class NettyTransport implements Transport {
         return connectionContext.certificates();
     }
 
+    @Override
+    public VoterNames voters() {
+        return connectionContext.subjectHandlers().guard().voters();
+    }
+
+    @Override
+    public Optional<Hello> peerAt(Address to) {
+        return isSelf(to)
+                ? Optional.of(connectionContext.hello())
+                : Optional.ofNullable(outbounds.get(to)).map(ReconnectingConnection::peer);
+    }
+
     private boolean isSelf(Address to) {
         return to.equals(advertised());
     }
 
     private boolean isSendable(Address to, PendingSend message) {
         Frame.requireSubject(message.subject);
+        connectionContext.subjectHandlers().guard().ruleOf(message.subject);
         int max = connectionContext.limits().frameBytesMax();
         int length = message.frame().length();
         if (isClosed.get()) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The connection to one address through its whole life: dialled on first use, dialled again when lost, given up when refused
- * or no longer wanted. {@link #send} and {@link #state} are thread-safe, the rest is confined to the transport thread.
+ * or no longer wanted. {@link #send}, {@link #state} and {@link #peer} are thread-safe, the rest is confined to the transport thread.
  */
 final class ReconnectingConnection {
 
@@ -32,7 +32,7 @@ final class ReconnectingConnection {
     private @Nullable CompletableFuture<DialledConnection> dialling;
     private @Nullable ScheduledFuture<?> retry;
     private @Nullable Channel channel;
-    private @Nullable Hello peer;
+    private volatile @Nullable Hello peer;
     private @Nullable TransportException refusal;
     private String lastReason = "";
     private long refusedAtNanos;
@@ -64,11 +64,20 @@ final class ReconnectingConnection {
         return state;
     }
 
+    /** Who answered last; null if nobody has. */
+    @Nullable
+    Hello peer() {
+        return peer;
+    }
+
     /** There may be something to write, or room to write it. */
     void onMore() {
         outbox.gather(pendingRequests);
         switch (state) {
-            case CONNECTED -> outbox.writeTo(channel);
+            case CONNECTED ->
+                outbox.writeTo(
+                        channel,
+                        subject -> connectionContext.subjectHandlers().guard().objectionToReceiver(subject, peer));
             case RECONNECTING -> failWaiting(Kind.NOT_SENT, lastReason, null);
             case DISCONNECTED -> wakeUp();
             case CONNECTING -> {}
@@ -120,7 +129,7 @@ final class ReconnectingConnection {
         channel = dialledConnection.channel();
         peer = dialledConnection.peer();
         connectedAtNanos = System.nanoTime();
-        if (!peer.isSameNodeAs(connectionContext.self())) {
+        if (!peer.isSameNodeAs(connectionContext.hello())) {
             connectionContext.failures().onDialled(to);
         }
         channel.pipeline().addLast(new OutboundConnection(this, pendingRequests));

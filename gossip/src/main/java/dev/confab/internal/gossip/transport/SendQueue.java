@@ -5,10 +5,12 @@ import dev.confab.internal.gossip.transport.TransportException.Kind;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,11 +70,16 @@ final class SendQueue {
         }
     }
 
-    /** Writes in order as much as the channel takes, then flushes once. */
-    void writeTo(Channel channel) {
+    /**
+     * Writes in order as much as the channel takes, then flushes once.
+     *
+     * @param objection why the other end of this channel must not get a subject; such a message fails unsent
+     */
+    void writeTo(Channel channel, Function<String, Optional<String>> objection) {
         boolean hasWritten = false;
         while (!waiting.isEmpty() && channel.isWritable()) {
             PendingSend next = waiting.remove();
+            objection.apply(next.subject).ifPresent(reason -> next.fail(Kind.NOT_SENT, reason, null));
             if (next.isDone()) {
                 budget.release(next.payload.length);
             } else {

@@ -56,7 +56,7 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         try {
-            admit(context, HelloCodec.read(greeting, connectionContext.hello()));
+            admit(context, connectionContext.readHello(context.pipeline(), greeting));
         } catch (StrangerException e) {
             remember(context, e.getMessage());
             refuse(context, e.getMessage());
@@ -64,7 +64,7 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Frame> {
     }
 
     private void admit(ChannelHandlerContext context, Hello hello) {
-        Optional<String> reason = hello.isSameNodeAs(connectionContext.self())
+        Optional<String> reason = hello.isSameNodeAs(connectionContext.hello())
                 ? Optional.empty() // This node, through another name of its own address.
                 : connectionContext.options().admission().apply(hello);
         if (reason.isPresent()) {

@@ -5,6 +5,7 @@ import dev.confab.internal.gossip.transport.TransportException.Kind;
 import dev.confab.internal.gossip.wire.UnknownMessageException;
 import dev.confab.internal.text.Log;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -16,12 +17,18 @@ final class SubjectHandlers {
     private static final Log LOG = Log.of(SubjectHandlers.class);
 
     private final PeerId node;
+    private final SubjectGuard guard;
     private final Map<String, MessageHandler> messageHandlers = new ConcurrentHashMap<>();
     private final Map<String, RequestHandler> requestHandlers = new ConcurrentHashMap<>();
     private final Set<String> skipped = ConcurrentHashMap.newKeySet(); // kinds are single bytes, so there are few
 
-    SubjectHandlers(PeerId node) {
+    SubjectHandlers(PeerId node, SubjectGuard guard) {
         this.node = node;
+        this.guard = guard;
+    }
+
+    SubjectGuard guard() {
+        return guard;
     }
 
     void onMessage(String subject, MessageHandler handler) {
@@ -32,10 +39,24 @@ final class SubjectHandlers {
         add(requestHandlers, subject, handler);
     }
 
+    /** Returns false, and drops it, if the subject is not for datagrams. */
+    boolean deliverDatagram(Hello from, String subject, byte[] payload) {
+        if (messageHandlers.containsKey(subject) && guard.ruleOf(subject) != SubjectRule.UNPROVEN) {
+            return false;
+        }
+        deliver(from, subject, payload);
+        return true;
+    }
+
     void deliver(Hello from, String subject, byte[] payload) {
         MessageHandler handler = messageHandlers.get(subject);
         if (handler == null) {
             LOG.debug("[{}] dropped a message from {}: no handler for subject={}", node, from.node(), subject);
+            return;
+        }
+        Optional<String> objection = guard.objectionToSender(subject, from);
+        if (objection.isPresent()) {
+            LOG.debug("[{}] dropped a message: {}", node, objection.get());
             return;
         }
         try {
@@ -64,6 +85,10 @@ final class SubjectHandlers {
         if (handler == null) {
             return CompletableFuture.failedFuture(new TransportException(
                     Kind.NO_HANDLER, "node " + node + " has no handler for requests of subject " + subject));
+        }
+        Optional<String> objection = guard.objectionToSender(subject, from);
+        if (objection.isPresent()) {
+            return CompletableFuture.failedFuture(new TransportException(Kind.REMOTE, objection.get()));
         }
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         call(handler, from, payload).whenComplete((reply, failure) -> {
@@ -99,8 +124,9 @@ final class SubjectHandlers {
                 : cause.getClass().getSimpleName();
     }
 
-    private static <H> void add(Map<String, H> handlers, String subject, H handler) {
+    private <H> void add(Map<String, H> handlers, String subject, H handler) {
         Frame.requireSubject(subject);
+        guard.ruleOf(subject);
         if (handlers.putIfAbsent(subject, handler) != null) {
             throw new IllegalStateException("subject " + subject + " has a handler already");
         }

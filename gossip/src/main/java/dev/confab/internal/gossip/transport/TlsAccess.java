@@ -10,4 +10,6 @@ public interface TlsAccess {
     ApiAccess<TlsAccess> TLS = ApiAccess.to(Tls.class);
 
     TlsFiles files(Tls tls);
+
+    VoterNames voters(Tls tls);
 }

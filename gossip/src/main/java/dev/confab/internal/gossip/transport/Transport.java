@@ -12,7 +12,8 @@ import java.util.function.Consumer;
  * Carries messages between nodes: one port per node, requests with replies and one-way messages, sorted by subject.
  * Connections are dialled by address on first use and kept; each begins with a {@link Hello} from both sides, so a handler
  * always knows which node speaks. Messages to one address arrive in the order they were sent, as long as its connection
- * lives; a lost connection may lose what was in flight, and nothing is sent twice. Thread-safe.
+ * lives; a lost connection may lose what was in flight, and nothing is sent twice. Each subject has a {@link SubjectRule}
+ * that says who may use it. Thread-safe.
  */
 public interface Transport extends AutoCloseable {
 
@@ -64,6 +65,21 @@ public interface Transport extends AutoCloseable {
 
     /** This node's present key and certificates; empty without TLS. */
     default Optional<NodeCertificates> certificates() {
+        return Optional.empty();
+    }
+
+    /** The name of this node's present certificate; empty without TLS. */
+    default String certificate() {
+        return certificates().map(own -> own.current().name()).orElse("");
+    }
+
+    /** The certificates that may vote. */
+    default VoterNames voters() {
+        return VoterNames.UNSET;
+    }
+
+    /** Who answered last at that address, this node's own included; empty if it was not dialled, or nothing can be proven here. */
+    default Optional<Hello> peerAt(Address to) {
         return Optional.empty();
     }
 

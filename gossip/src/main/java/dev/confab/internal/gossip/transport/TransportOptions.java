@@ -33,6 +33,7 @@ public final class TransportOptions {
     private final Supplier<PeerIdentity> peerIdentity;
     private final SupportedRules supportedRules;
     private final Function<Hello, Optional<String>> admission;
+    private final Function<String, SubjectRule> subjectRules;
     private final TransportLimits limits;
     private final Duration connectTimeout;
     private final Duration handshakeTimeout;
@@ -53,6 +54,7 @@ public final class TransportOptions {
         this.peerIdentity = builder.peerIdentity;
         this.supportedRules = builder.supportedRules;
         this.admission = builder.admission;
+        this.subjectRules = builder.subjectRules;
         this.limits = builder.limits;
         this.connectTimeout = builder.connectTimeout;
         this.handshakeTimeout = builder.handshakeTimeout;
@@ -122,6 +124,15 @@ public final class TransportOptions {
         return admission;
     }
 
+    /** The certificates that may vote. */
+    public VoterNames voters() {
+        return tls.map(TlsAccess.TLS.get()::voters).orElse(VoterNames.UNSET);
+    }
+
+    SubjectGuard subjectGuard() {
+        return new SubjectGuard(voters(), subjectRules);
+    }
+
     /** The bounds. */
     public TransportLimits limits() {
         return limits;
@@ -174,6 +185,7 @@ public final class TransportOptions {
         private Supplier<PeerIdentity> peerIdentity = () -> PeerIdentity.NONE;
         private SupportedRules supportedRules = SupportedRules.FIRST;
         private Function<Hello, Optional<String>> admission = hello -> Optional.empty();
+        private Function<String, SubjectRule> subjectRules = subject -> SubjectRule.UNPROVEN;
         private TransportLimits limits = TransportLimits.DEFAULT;
         private Duration connectTimeout = Duration.ofSeconds(2);
         private Duration handshakeTimeout = Duration.ofSeconds(5);
@@ -243,6 +255,12 @@ public final class TransportOptions {
         /** Asks that function about each inbound hello, on the transport thread; a reason refuses it. */
         public Builder admission(Function<Hello, Optional<String>> value) {
             this.admission = value;
+            return this;
+        }
+
+        /** Says who may use each subject, and throws an {@link IllegalArgumentException} for one without a rule. Default: everybody. */
+        public Builder subjectRules(Function<String, SubjectRule> value) {
+            this.subjectRules = value;
             return this;
         }
 

@@ -21,6 +21,7 @@ public final class KeyMaterial {
 
     private final PrivateKey key;
     private final List<X509Certificate> chain;
+    private final String name;
     private final boolean isPair;
     private final Expiry expiry;
     private final Authorities authorities;
@@ -30,6 +31,7 @@ public final class KeyMaterial {
     KeyMaterial(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> authorities) {
         this.key = key;
         this.chain = List.copyOf(chain);
+        this.name = CertificateNames.of(chain.get(0));
         this.isPair = PrivateKeys.belongsTo(key, chain.get(0));
         this.expiry = new Expiry(chain, authorities);
         try {
@@ -51,6 +53,11 @@ public final class KeyMaterial {
     /** The node's own certificate. */
     public X509Certificate certificate() {
         return chain.get(0);
+    }
+
+    /** The name of the node's own certificate; see {@link CertificateNames}. */
+    public String name() {
+        return name;
     }
 
     public Expiry expiry() {
