@@ -44,6 +44,7 @@
     <kryo5.version>5.6.2</kryo5.version>
     <netty.version>4.2.20.Final</netty.version>
     <micrometer.version>1.16.8</micrometer.version>
+    <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
@@ -206,6 +207,11 @@
         <groupId>dev.harrel</groupId>
         <artifactId>json-schema</artifactId>
         <version>${json-schema.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus-jose-jwt.version}</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>

@@ -81,6 +81,11 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>nimbus-jose-jwt</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
       <optional>true</optional>
@@ -372,7 +377,7 @@
             <configuration>
               <outputDirectory>${project.build.directory}/it/beside</outputDirectory>
               <includeScope>runtime</includeScope>
-              <excludeGroupIds>io.atomix,org.objenesis,org.ow2.asm,com.google.guava,com.google.j2objc,org.apache.commons,com.typesafe,io.github.classgraph,org.snakeyaml,tools.jackson.core,dev.harrel,org.springframework,org.springframework.boot,io.micrometer,org.hdrhistogram,org.latencyutils,commons-logging</excludeGroupIds>
+              <excludeGroupIds>io.atomix,org.objenesis,org.ow2.asm,com.google.guava,com.google.j2objc,org.apache.commons,com.typesafe,io.github.classgraph,org.snakeyaml,tools.jackson.core,dev.harrel,com.nimbusds,org.springframework,org.springframework.boot,io.micrometer,org.hdrhistogram,org.latencyutils,commons-logging</excludeGroupIds>
               <excludeArtifactIds>kryo,reflectasm,minlog,netty-codec,netty-codec-compression,netty-codec-protobuf,netty-codec-marshalling</excludeArtifactIds>
             </configuration>
           </execution>

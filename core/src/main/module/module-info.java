@@ -16,6 +16,7 @@ module dev.confab {
     requires java.logging;
     requires jdk.unsupported;
 
+    requires static com.nimbusds.jose.jwt;
     requires static dev.harrel.jsonschema;
     requires static micrometer.core;
     requires static org.snakeyaml.engine;

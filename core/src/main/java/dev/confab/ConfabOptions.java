@@ -1,5 +1,6 @@
 package dev.confab;
 
+import dev.confab.access.TokenIssuer;
 import dev.confab.gossip.Discovery;
 import dev.confab.gossip.transport.ClusterSecret;
 import dev.confab.gossip.transport.Tls;
@@ -15,6 +16,7 @@ import dev.confab.internal.state.Limits;
 import dev.confab.internal.statuspage.PageOptions;
 import dev.confab.model.Limit;
 import java.net.InetAddress;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,6 +80,7 @@ public final class ConfabOptions {
         private @Nullable Path dataDirectory;
         private @Nullable Tls tls;
         private @Nullable ClusterSecret secret;
+        private final List<TokenIssuer> tokenIssuers = new ArrayList<>();
         private boolean isInsecure;
         private boolean isSingle;
         private Durability durability = Durability.FSYNC;
@@ -237,6 +240,48 @@ public final class ConfabOptions {
             return this;
         }
 
+        /**
+         * Accepts the tokens of this identity provider; the same on all voters, and of no use on other nodes. Call it once for each issuer.
+         * Needs {@link #tls} with the voters' certificates named, and {@code com.nimbusds:nimbus-jose-jwt}. Default: no tokens.
+         *
+         * @throws IllegalArgumentException if an earlier issuer has the same {@code iss} or the same name, or if both have no name
+         */
+        public Builder tokens(TokenIssuer issuer) {
+            Objects.requireNonNull(issuer, "issuer");
+            for (TokenIssuer earlier : tokenIssuers) {
+                if (earlier.issuer().equals(issuer.issuer())) {
+                    throw new IllegalArgumentException(
+                            "the token issuer " + issuer.issuer()
+                                    + " is given twice; give it once, and have it put one audience into all tokens for this cluster");
+                }
+                if (earlier.name().equals(issuer.name())) {
+                    throw new IllegalArgumentException(
+                            "the token issuers " + earlier.issuer() + " and " + issuer.issuer()
+                                    + issuer.name()
+                                            .map(name -> " are both named " + name)
+                                            .orElse(" both have no name")
+                                    + ", so their users would mix; give the new one a name of its own, such as named(\"ci\") for user@ci:<subject>");
+                }
+            }
+            tokenIssuers.add(issuer);
+            return this;
+        }
+
+        /** As {@link #tokens(TokenIssuer)} with {@link TokenIssuer#of(String, String, String)}: the keys are at an HTTPS address. */
+        public Builder tokens(String issuer, String audience, String keys) {
+            return tokens(TokenIssuer.of(issuer, audience, keys));
+        }
+
+        /** As {@link #tokens(TokenIssuer)} with {@link TokenIssuer#of(String, String, URI)}: the keys are at an HTTPS address. */
+        public Builder tokens(String issuer, String audience, URI keys) {
+            return tokens(TokenIssuer.of(issuer, audience, keys));
+        }
+
+        /** As {@link #tokens(TokenIssuer)} with {@link TokenIssuer#of(String, String, Path)}: the keys are in a file. */
+        public Builder tokens(String issuer, String audience, Path keys) {
+            return tokens(TokenIssuer.of(issuer, audience, keys));
+        }
+
         /** Lets the node listen beyond loopback without TLS: whoever reaches the port can read and write everything. */
         public Builder insecure() {
             this.isInsecure = true;
@@ -382,7 +427,8 @@ public final class ConfabOptions {
                     voterPatience,
                     bundle,
                     liveWithin,
-                    history);
+                    history,
+                    tokenIssuers);
             PageOptions page = statusPage == null ? null : new PageOptions(statusPage, isStatusPageShownBeyondLoopback);
             return new ConfabOptions(options, writeDeadline, liveStartWithin, page);
         }

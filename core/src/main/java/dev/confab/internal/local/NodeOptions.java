@@ -1,5 +1,6 @@
 package dev.confab.internal.local;
 
+import dev.confab.access.TokenIssuer;
 import dev.confab.gossip.Discovery;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param bundle what is shown while the node has no configuration of its own; null for nothing
  * @param liveWithin how old a view may be to count as live
  * @param history the bounds of what the node remembers
+ * @param tokenIssuers whose tokens the node accepts while it leads
  */
 public record NodeOptions(
         String cluster,
@@ -47,10 +49,54 @@ public record NodeOptions(
         Duration voterPatience,
         @Nullable Bundle bundle,
         Duration liveWithin,
-        HistoryOptions history) {
+        HistoryOptions history,
+        List<TokenIssuer> tokenIssuers) {
 
     public NodeOptions {
         seeds = List.copyOf(seeds);
+        tokenIssuers = List.copyOf(tokenIssuers);
+    }
+
+    /** For a node that accepts no tokens. */
+    public NodeOptions(
+            String cluster,
+            PeerId node,
+            @Nullable Address listen,
+            @Nullable Address advertise,
+            List<Seed> seeds,
+            @Nullable Path dataDirectory,
+            TransportSecurity protection,
+            boolean isForced,
+            Duration electionTimeout,
+            Duration heartbeatInterval,
+            Limits limits,
+            NodeMetadata nodeMetadata,
+            @Nullable Discovery discovery,
+            int voters,
+            Duration voterPatience,
+            @Nullable Bundle bundle,
+            Duration liveWithin,
+            HistoryOptions history) {
+        this(
+                cluster,
+                node,
+                listen,
+                advertise,
+                seeds,
+                dataDirectory,
+                protection,
+                isForced,
+                electionTimeout,
+                heartbeatInterval,
+                limits,
+                nodeMetadata,
+                discovery,
+                voters,
+                voterPatience,
+                bundle,
+                liveWithin,
+                history,
+                List.of());
     }
 
     /** For calls that wait for the disk of a voter. */

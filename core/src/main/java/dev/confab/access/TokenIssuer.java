@@ -1,0 +1,156 @@
+package dev.confab.access;
+
+import dev.confab.internal.text.Escapes;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An identity provider whose tokens the voters accept. A token stands for the principals {@code user:<subject>} and {@code group:<name>},
+ * unless the issuer is {@linkplain #named named}. It must be signed with RS256 or ES256 and have an issuer, an audience, a subject and an
+ * expiry. Immutable.
+ *
+ * <pre>{@code
+ * TokenIssuer.of("https://login.acme.example/realms/acme", "confab", "https://login.acme.example/realms/acme/protocol/openid-connect/certs")
+ *         .groupsClaim("realm_access.roles")
+ * }</pre>
+ */
+public final class TokenIssuer {
+
+    private static final Pattern NAME = Pattern.compile("[a-z0-9-]{1,32}");
+    private static final String KEYS_EXPECTED =
+            "keys must be the https:// address of a JWKS (the provider's jwks_uri) or the Path of a file";
+
+    private final String issuer;
+    private final String audience;
+    private final URI keys;
+    private final String groupsClaim;
+    private final @Nullable String name;
+    private final @Nullable Path authorities;
+
+    private TokenIssuer(
+            String issuer,
+            String audience,
+            URI keys,
+            String groupsClaim,
+            @Nullable String name,
+            @Nullable Path authorities) {
+        this.issuer = requireText("issuer", issuer);
+        this.audience = requireText("audience", audience);
+        this.keys = keys;
+        this.groupsClaim = requireText("groupsClaim", groupsClaim);
+        this.name = name;
+        this.authorities = authorities;
+    }
+
+    /**
+     * Returns an issuer whose keys are fetched when a token needs them.
+     *
+     * @param issuer the claim {@code iss} of its tokens, to the letter: a slash at the end counts
+     * @param audience what the claim {@code aud} must be or contain, so that tokens for other services are refused
+     * @param keys the HTTPS address of its JSON Web Key Set, which OpenID Connect calls {@code jwks_uri}
+     */
+    public static TokenIssuer of(String issuer, String audience, URI keys) {
+        if (keys.getRawAuthority() != null && keys.getRawAuthority().contains("@")) {
+            throw new IllegalArgumentException(KEYS_EXPECTED + ", but has a user or password; leave them out");
+        }
+        if (!"https".equalsIgnoreCase(keys.getScheme()) || keys.getRawAuthority() == null) {
+            throw new IllegalArgumentException(KEYS_EXPECTED + ", was " + Escapes.json(keys.toString()));
+        }
+        return new TokenIssuer(issuer, audience, keys, "groups", null, null);
+    }
+
+    /** As {@link #of(String, String, URI)}. */
+    public static TokenIssuer of(String issuer, String audience, String keys) {
+        try {
+            return of(issuer, audience, new URI(keys));
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(KEYS_EXPECTED + ", but is no address: " + e.getReason());
+        }
+    }
+
+    /** As {@link #of(String, String, URI)}, with the key set in a file. It is checked at the start and may be replaced without a restart. */
+    public static TokenIssuer of(String issuer, String audience, Path keys) {
+        return new TokenIssuer(issuer, audience, keys.toUri(), "groups", null, null);
+    }
+
+    /**
+     * Returns a copy that reads the groups, a list or one string, from this claim. If no claim has the whole name, dots lead into objects, as
+     * in {@code realm_access.roles}. Default: {@code groups}.
+     */
+    public TokenIssuer groupsClaim(String claim) {
+        return new TokenIssuer(issuer, audience, keys, claim, name, authorities);
+    }
+
+    /** Returns the name of the claim with the groups. */
+    public String groupsClaim() {
+        return groupsClaim;
+    }
+
+    /**
+     * Returns a copy whose principals are {@code user@<name>:<subject>} and {@code group@<name>:<group>}. At most one issuer can do without a
+     * name, so that the users of different issuers never mix.
+     *
+     * @param name 1 to 32 characters of {@code a-z 0-9 -}
+     */
+    public TokenIssuer named(String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException(
+                    "the name of an issuer must be 1 to 32 characters of a-z 0-9 -, was " + Escapes.json(name));
+        }
+        return new TokenIssuer(issuer, audience, keys, groupsClaim, name, authorities);
+    }
+
+    /** Returns a copy that trusts the certificate authorities in this PEM file, instead of the JVM's, when it fetches the keys. */
+    public TokenIssuer trusting(Path pem) {
+        if (!"https".equalsIgnoreCase(keys.getScheme())) {
+            throw new IllegalArgumentException(
+                    "certificate authorities are for keys at an https:// address, but the keys are in "
+                            + Path.of(keys));
+        }
+        return new TokenIssuer(issuer, audience, keys, groupsClaim, name, Objects.requireNonNull(pem, "pem"));
+    }
+
+    /** Returns the claim {@code iss} of its tokens. */
+    public String issuer() {
+        return issuer;
+    }
+
+    /** Returns what the claim {@code aud} must be or contain. */
+    public String audience() {
+        return audience;
+    }
+
+    /** Returns the address of the key set, or the URI of its file. */
+    public URI keys() {
+        return keys;
+    }
+
+    /** Returns the name given to {@link #named}. */
+    public Optional<String> name() {
+        return Optional.ofNullable(name);
+    }
+
+    /** Returns the file given to {@link #trusting}. */
+    public Optional<Path> authorities() {
+        return Optional.ofNullable(authorities);
+    }
+
+    private static String requireText(String option, String text) {
+        Objects.requireNonNull(text, option);
+        if (text.isEmpty() || !text.equals(text.strip()) || !text.chars().allMatch(Escapes::isVisible)) {
+            throw new IllegalArgumentException(
+                    option + " must have visible characters and no white space around them, was " + Escapes.json(text));
+        }
+        return text;
+    }
+
+    @Override
+    public String toString() {
+        return name == null ? issuer : name + " (" + issuer + ")";
+    }
+}

@@ -1,0 +1,228 @@
+package dev.confab.internal.token;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import dev.confab.access.InvalidTokenException;
+import dev.confab.access.TokenIssuer;
+import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.Log;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cached keys of one issuer. Only tokens cause a read: one that no key verifies, or any if the keys are due for a refresh. No method
+ * blocks. Thread-safe.
+ */
+final class IssuerKeys {
+
+    /** How old keys from an address may be before they are fetched again. */
+    static final Duration REFRESH_ADDRESS = Duration.ofMinutes(5);
+
+    /** How old keys from a file may be before it is read again. */
+    static final Duration REFRESH_FILE = Duration.ofSeconds(10);
+
+    /** How long after they were read keys are used if no later read succeeds. */
+    static final Duration AGE_MAX = Duration.ofHours(1);
+
+    /** The pause between reads. A token with an unknown key waits for the next one, since the key may be seconds old. */
+    static final Duration READ_PAUSE = Duration.ofSeconds(1);
+
+    /** How many tokens may wait for a read. */
+    static final int WAITING_MAX = 256;
+
+    private static final Log LOG = Log.of(IssuerKeys.class);
+
+    private final TokenIssuer issuer;
+    private final KeySource source;
+    private final Duration refreshAfter;
+    private final LongSupplier nanoTime;
+    private final Semaphore waiting = new Semaphore(WAITING_MAX);
+
+    /** Has a thread that reads and one that ends a read which takes too long. */
+    private final ScheduledThreadPoolExecutor executor;
+
+    private volatile State state;
+
+    // Guarded by this.
+    private @Nullable CompletableFuture<State> nextRead;
+    private long pauseEndNanos;
+
+    /** The keys of the last read that succeeded, and the problem of the last read, if it had one. */
+    private record State(
+            KeySet keys, long readNanos, @Nullable String problem) {}
+
+    IssuerKeys(TokenIssuer issuer, ThreadFactory threads, LongSupplier nanoTime) {
+        this.issuer = issuer;
+        this.source = new KeySource(issuer);
+        this.refreshAfter = KeySource.isFile(issuer) ? REFRESH_FILE : REFRESH_ADDRESS;
+        this.nanoTime = nanoTime;
+        this.pauseEndNanos = nanoTime.getAsLong();
+        this.state = new State(readFiles(), pauseEndNanos, null);
+        this.executor = new ScheduledThreadPoolExecutor(2, threads);
+        executor.setKeepAliveTime(TokenVerifier.IDLE_MAX.toNanos(), NANOSECONDS);
+        executor.allowCoreThreadTimeOut(true);
+        executor.setRemoveOnCancelPolicy(true);
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    private KeySet readFiles() {
+        try {
+            if (!KeySource.isFile(issuer)) {
+                var unused = source.sockets();
+                return KeySet.EMPTY;
+            }
+            KeySet keys = source.read();
+            if (keys.problem() != null) {
+                throw new IOException(keys.problem());
+            }
+            return keys;
+        } catch (IOException e) {
+            throw new IllegalStateException(describe(reason(e)), e);
+        }
+    }
+
+    TokenIssuer issuer() {
+        return issuer;
+    }
+
+    /** Whether a cached result that rests on this key still counts. Starts a refresh that is due, and does not wait for it. */
+    boolean holds(KeySet.Key key) {
+        State known = state;
+        if (isOlder(known, refreshAfter)) {
+            var unused = read();
+        }
+        return usable(known).keys().contains(key);
+    }
+
+    /**
+     * Returns the key that signed the token, or fails with an {@link InvalidTokenException}. Waits for a refresh that is due, unless the last
+     * one failed: then each token would wait for a provider that is down.
+     */
+    CompletableFuture<KeySet.Key> signerOf(SignedToken token) {
+        State known = state;
+        if (!isOlder(known, refreshAfter) || known.problem() != null) {
+            Optional<KeySet.Key> signer = known.keys().signerOf(token).filter(this::holds);
+            if (signer.isPresent()) {
+                return CompletableFuture.completedFuture(signer.get());
+            }
+        }
+        if (!waiting.tryAcquire()) {
+            throw new InvalidTokenException("the token was not verified, since " + WAITING_MAX
+                    + " others are waiting for the keys of " + issuer + "; try again");
+        }
+        return read().thenApply(fresh -> {
+            waiting.release();
+            return usable(fresh).signerOf(token).orElseThrow(() -> refusal(token, fresh));
+        });
+    }
+
+    private InvalidTokenException refusal(SignedToken token, State known) {
+        return new InvalidTokenException(
+                known.problem() == null
+                        ? known.keys().mismatch(token)
+                        : "the token could not be verified: " + known.problem());
+    }
+
+    Optional<String> problem() {
+        return Optional.ofNullable(state.problem());
+    }
+
+    private KeySet usable(State known) {
+        return isOlder(known, AGE_MAX) ? KeySet.EMPTY : known.keys();
+    }
+
+    private boolean isOlder(State known, Duration age) {
+        return nanoTime.getAsLong() - known.readNanos() >= age.toNanos();
+    }
+
+    /** Returns the state after the read that is under way, or else after a new one. Never fails. */
+    private synchronized CompletableFuture<State> read() {
+        if (executor.isShutdown()) {
+            return CompletableFuture.completedFuture(closed());
+        }
+        if (nextRead == null) {
+            CompletableFuture<State> read = new CompletableFuture<>();
+            var unused = executor.schedule(() -> run(read), pauseEndNanos - nanoTime.getAsLong(), NANOSECONDS);
+            nextRead = read;
+        }
+        return nextRead;
+    }
+
+    private void run(CompletableFuture<State> read) {
+        Future<?> timeout = executor.schedule(
+                () -> {
+                    finish(read, failed("no complete answer within " + KeySource.TIMEOUT.toSeconds() + " s"));
+                    source.abort();
+                },
+                KeySource.TIMEOUT.toNanos(),
+                NANOSECONDS);
+        try {
+            KeySet keys = source.read();
+            String problem = keys.problem();
+            finish(read, new State(keys, nanoTime.getAsLong(), problem == null ? null : describe(problem)));
+        } catch (IOException | RuntimeException e) {
+            finish(read, failed(reason(e)));
+        }
+        timeout.cancel(false);
+    }
+
+    private void finish(CompletableFuture<State> read, State after) {
+        State before;
+        synchronized (this) {
+            if (!read.equals(nextRead)) {
+                return; // timed out or closed
+            }
+            before = state;
+            state = after;
+            nextRead = null;
+            pauseEndNanos = nanoTime.getAsLong() + READ_PAUSE.toNanos();
+        }
+        if (after.problem() != null && before.problem() == null) {
+            LOG.warn("{}", after.problem());
+        } else if (after.problem() == null && before.problem() != null) {
+            LOG.info("the keys of the token issuer {} can be read again", issuer);
+        }
+        read.complete(after);
+    }
+
+    private State failed(String reason) {
+        State known = state;
+        return new State(known.keys(), known.readNanos(), describe(reason));
+    }
+
+    private State closed() {
+        return new State(KeySet.EMPTY, nanoTime.getAsLong(), "the leader is closing; try again");
+    }
+
+    private String describe(String reason) {
+        return "cannot read the keys of the token issuer " + issuer + " from " + source + ": " + reason;
+    }
+
+    /** The JDK's messages need their type: that of an {@code UnknownHostException} is only the host. */
+    private static String reason(Exception e) {
+        return Escapes.line(e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString());
+    }
+
+    void close() {
+        CompletableFuture<State> read;
+        synchronized (this) {
+            read = nextRead;
+            nextRead = null;
+            if (read != null) {
+                executor.execute(source::abort);
+            }
+            executor.shutdown();
+        }
+        if (read != null) {
+            read.complete(closed());
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package dev.confab.internal.token;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.confab.access.TokenIssuer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the key set of an issuer from its file or its address. Thread-safe. */
+final class KeySource {
+
+    static final int BYTES_MAX = 1024 * 1024;
+
+    /** How long one read may take in all; less than the default deadline of a write, so that the writer learns the reason. */
+    static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private final TokenIssuer issuer;
+    private volatile @Nullable HttpsURLConnection current;
+
+    KeySource(TokenIssuer issuer) {
+        this.issuer = issuer;
+    }
+
+    static boolean isFile(TokenIssuer issuer) {
+        return !"https".equalsIgnoreCase(issuer.keys().getScheme());
+    }
+
+    /** Blocks. A server that keeps sending is stopped only by {@link #abort}. */
+    KeySet read() throws IOException {
+        if (!isFile(issuer)) {
+            return fetch();
+        }
+        try (InputStream in = open(Path.of(issuer.keys()))) {
+            return parse(in);
+        }
+    }
+
+    /** Ends a fetch on another thread; may block for {@link #TIMEOUT}. */
+    void abort() {
+        HttpsURLConnection connection = current;
+        if (connection != null) {
+            connection.disconnect();
+        }
+    }
+
+    /** The JDK follows redirects only within one protocol, so never to HTTP. */
+    private KeySet fetch() throws IOException {
+        HttpsURLConnection connection =
+                (HttpsURLConnection) issuer.keys().toURL().openConnection();
+        connection.setSSLSocketFactory(sockets());
+        connection.setConnectTimeout((int) TIMEOUT.toMillis());
+        connection.setReadTimeout((int) TIMEOUT.toMillis());
+        connection.setUseCaches(false);
+        connection.setRequestProperty("Accept", "application/jwk-set+json, application/json");
+        connection.setRequestProperty("Connection", "close");
+        current = connection;
+        try {
+            int status = connection.getResponseCode();
+            if (status != HttpsURLConnection.HTTP_OK) {
+                String location = connection.getHeaderField("Location");
+                throw new IOException("expected the status 200, found " + status
+                        + (location == null ? "" : " with a redirect to " + Quotes.of(location)));
+            }
+            return parse(connection.getInputStream());
+        } catch (SSLHandshakeException e) {
+            throw new IOException(
+                    "the TLS handshake failed; if the provider has a private certificate authority, name it with trusting(...): "
+                            + e.getMessage(),
+                    e);
+        } finally {
+            current = null;
+            connection.disconnect();
+        }
+    }
+
+    /** Reads the authorities each time, so that they can be replaced without a restart. */
+    SSLSocketFactory sockets() throws IOException {
+        Path pem = issuer.authorities().orElse(null);
+        if (pem == null) {
+            return HttpsURLConnection.getDefaultSSLSocketFactory();
+        }
+        try (InputStream in = open(pem)) {
+            KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
+            authorities.load(null, null);
+            for (Certificate authority : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+                authorities.setCertificateEntry("authority-" + authorities.size(), authority);
+            }
+            if (authorities.size() == 0) {
+                throw new CertificateException("none found");
+            }
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(authorities);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context.getSocketFactory();
+        } catch (GeneralSecurityException e) {
+            throw new IOException("expected certificates in PEM in " + pem + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static InputStream open(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            throw new IOException(file + (Files.exists(file) ? " is not a readable file" : " does not exist"));
+        }
+        return Files.newInputStream(file);
+    }
+
+    private static KeySet parse(InputStream in) throws IOException {
+        byte[] bytes = in.readNBytes(BYTES_MAX + 1);
+        if (bytes.length > BYTES_MAX) {
+            throw new IOException("expected at most " + BYTES_MAX + " bytes, found more");
+        }
+        // Windows PowerShell redirects output as UTF-16, with a byte order mark.
+        boolean isUtf16 = bytes.length > 0 && (bytes[0] == (byte) 0xff || bytes[0] == (byte) 0xfe);
+        return KeySet.parse(new String(bytes, isUtf16 ? UTF_16 : UTF_8));
+    }
+
+    @Override
+    public String toString() {
+        return isFile(issuer)
+                ? Path.of(issuer.keys()).toString()
+                : issuer.keys().toString();
+    }
+}

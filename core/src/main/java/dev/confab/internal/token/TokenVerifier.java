@@ -1,0 +1,198 @@
+package dev.confab.internal.token;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.confab.access.InvalidTokenException;
+import dev.confab.access.TokenIssuer;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.concurrent.DetachedThreads;
+import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.text.Escapes;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Verifies tokens and caches the results. One thread parses tokens and checks signatures, and never waits for a provider; each issuer
+ * fetches its keys on threads of its own. Without issuers no class of Nimbus is loaded. Thread-safe.
+ */
+public final class TokenVerifier implements AutoCloseable {
+
+    static final String LIBRARY = "com.nimbusds:nimbus-jose-jwt:10.11.1";
+
+    /** How many tokens may wait for the thread. */
+    static final int QUEUED_MAX = 1024;
+
+    /** How long a thread without work lives. */
+    static final Duration IDLE_MAX = Duration.ofSeconds(10);
+
+    /** How long the tokens whose results are cached may be together. A result is smaller than its token. */
+    static final int CACHED_CHARS_MAX = 8 * 1024 * 1024;
+
+    /** By the claim {@code iss}. */
+    private final Map<String, IssuerKeys> issuers = new TreeMap<>();
+
+    private final Clock clock;
+    private final ThreadPoolExecutor executor;
+
+    /** By the hash of the token. */
+    private final Cache<String, Verified> cache = Caffeine.newBuilder()
+            .executor(Runnable::run)
+            .maximumWeight(CACHED_CHARS_MAX)
+            .<String, Verified>weigher((hash, verified) -> verified.tokenChars())
+            .build();
+
+    private record Verified(Caller caller, Instant validUntil, IssuerKeys keys, KeySet.Key key, int tokenChars) {}
+
+    /**
+     * Reads the files that the issuers name, and fetches nothing yet.
+     *
+     * @throws IllegalStateException if a file is unusable, or if there are issuers and Nimbus is missing
+     */
+    public TokenVerifier(PeerId node, List<TokenIssuer> issuers) {
+        this(node, issuers, Clock.systemUTC(), System::nanoTime);
+    }
+
+    TokenVerifier(PeerId node, List<TokenIssuer> issuers, Clock clock, LongSupplier nanoTime) {
+        ThreadFactory threads =
+                DetachedThreads.factory(task -> new Thread(null, task, "confab-" + node + "-tokens", 0, false));
+        this.clock = clock;
+        this.executor = new ThreadPoolExecutor(
+                1, 1, IDLE_MAX.toNanos(), TimeUnit.NANOSECONDS, new LinkedBlockingQueue<>(QUEUED_MAX), threads);
+        executor.allowCoreThreadTimeOut(true);
+        for (TokenIssuer issuer : issuers) {
+            requireLibrary();
+            this.issuers.put(issuer.issuer(), new IssuerKeys(issuer, threads, nanoTime));
+        }
+    }
+
+    /**
+     * Returns who holds the token, at once if that is cached. Never blocks; nor must what depends on the future. It fails only with an {@link
+     * InvalidTokenException}, which is not wrapped.
+     */
+    public CompletableFuture<Caller> verify(String token) {
+        if (issuers.isEmpty()) {
+            return refused("the leader accepts no tokens; set tokens(issuer, audience, keys) on all voters");
+        }
+        String hash = hash(token);
+        Verified cached = cache.getIfPresent(hash);
+        if (cached != null
+                && clock.instant().isBefore(cached.validUntil())
+                && cached.keys().holds(cached.key())) {
+            return CompletableFuture.completedFuture(cached.caller());
+        }
+        try {
+            CompletableFuture<Caller> result = new CompletableFuture<>();
+            var unused = CompletableFuture.supplyAsync(() -> check(token, hash), executor)
+                    .thenCompose(Function.identity())
+                    .handle((caller, failure) ->
+                            failure == null ? result.complete(caller) : result.completeExceptionally(refusal(failure)));
+            return result;
+        } catch (RejectedExecutionException e) {
+            return refused(
+                    executor.isShutdown()
+                            ? "the token was not verified, since the leader is closing; try again"
+                            : "the token was not verified, since " + QUEUED_MAX + " others are waiting; try again");
+        }
+    }
+
+    /** Checks the claims before the signature, so that a token which is refused anyway causes no fetch. */
+    private CompletableFuture<Caller> check(String text, String hash) {
+        SignedToken token = SignedToken.parse(text);
+        Claims claims = token.claims();
+        IssuerKeys keys = claims.selectIssuer(issuers);
+        claims.requireAudience(keys.issuer().audience());
+        Instant validUntil = claims.requireValidAt(clock.instant());
+        Caller caller = claims.caller(keys.issuer());
+        int chars = text.length();
+        return keys.signerOf(token).thenApply(key -> {
+            cache.put(hash, new Verified(caller, validUntil, keys, key, chars));
+            return caller;
+        });
+    }
+
+    /** Returns the options that decide who a token is, as a text that is equal on voters which decide alike. */
+    public String description() {
+        return issuers.isEmpty()
+                ? "no tokens"
+                : issuers.values().stream().map(keys -> describe(keys.issuer())).collect(Collectors.joining("; "));
+    }
+
+    private static String describe(TokenIssuer issuer) {
+        return "issuer " + Escapes.json(issuer.issuer())
+                + issuer.name().map(name -> " named " + name).orElse("")
+                + ", audience " + Escapes.json(issuer.audience())
+                + ", groups in " + Escapes.json(issuer.groupsClaim())
+                + ", keys from " + (KeySource.isFile(issuer) ? "a file" : issuer.keys());
+    }
+
+    /** Returns what went wrong when keys were last read. Keys are read only when tokens arrive. */
+    public Optional<String> problem() {
+        return issuers.values().stream()
+                .flatMap(keys -> keys.problem().stream())
+                .reduce((first, second) -> first + "; " + second);
+    }
+
+    /** Does not wait. Each token that is being verified still gets an answer. */
+    @Override
+    public void close() {
+        executor.shutdown();
+        issuers.values().forEach(IssuerKeys::close);
+        cache.invalidateAll();
+    }
+
+    private static CompletableFuture<Caller> refused(String reason) {
+        return CompletableFuture.failedFuture(new InvalidTokenException(reason));
+    }
+
+    /** Drops the message and the cause of an unexpected failure, since they may quote the token. */
+    private static InvalidTokenException refusal(Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return cause instanceof InvalidTokenException refusal
+                ? refusal
+                : new InvalidTokenException(
+                        "the token could not be verified: " + cause.getClass().getName());
+    }
+
+    private static String hash(String token) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(token.getBytes(UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JVM has SHA-256", e);
+        }
+    }
+
+    private static void requireLibrary() {
+        Module module = TokenVerifier.class.getModule();
+        try {
+            Class<?> library =
+                    Class.forName("com.nimbusds.jose.JWSObject", false, TokenVerifier.class.getClassLoader());
+            module.addReads(library.getModule()); // it may be on the class path, and Confab a module
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(
+                    "tokens(...) needs " + LIBRARY + " on the class path; add that dependency"
+                            + (module.isNamed() ? ", and 'requires com.nimbusds.jose.jwt' to your module" : ""),
+                    e);
+        }
+    }
+}
