@@ -44,6 +44,7 @@ final class RolloutsExamplesTest {
 
         Subject user = Subject.of(userId).with("tier", "beta"); // once for each request
         boolean isNew = newLogin.get(user);
+        newLogin.close(); // as the garbage collector may from here on; the node's check must count all the same
         return isNew;
     }
 

@@ -77,12 +77,15 @@ final class HealthChecks {
 
     /** Collects the results, and starts each check that does not run. On the node loop, as all that follows. */
     void run(long nowNanos) {
-        for (Check check : checks) {
-            if (check.running == null || check.running.fault().isDone()) {
-                check.finished = check.running;
-                check.running = new Run(nowNanos, CompletableFuture.supplyAsync(() -> call(check), executor));
-            }
+        checks.forEach(check -> run(check, nowNanos));
+    }
+
+    private Run run(Check check, long nowNanos) {
+        if (check.running == null || check.running.fault().isDone()) {
+            check.finished = check.running;
+            check.running = new Run(nowNanos, CompletableFuture.supplyAsync(() -> call(check), executor));
         }
+        return check.running;
     }
 
     private static Optional<String> call(Check check) {
@@ -100,9 +103,8 @@ final class HealthChecks {
 
     /** Runs the checks before the node takes candidates, to learn which of them fail without. */
     Baseline baseline(long nowNanos) {
-        run(nowNanos);
         Baseline baseline = new Baseline();
-        checks.forEach(check -> baseline.notPassed.put(check, Objects.requireNonNull(check.running)));
+        checks.forEach(check -> baseline.notPassed.put(check, run(check, nowNanos)));
         return baseline;
     }
 

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /**
  * What one node does with the keys of a rollout, by their numbers in {@link RolloutKeys}. The sets are never changed.
  *
- * @param reached those that reach a setting, a bean or any listener
+ * @param reached those that reach a setting, a bean or any listener; for requests see also {@link Trial#finding}
  * @param read the same without listeners on a whole namespace, which say nothing about a key
  * @param needingRestart those whose present value a bean takes only at the next start
  */

@@ -199,10 +199,11 @@ public final class NodeRollouts implements Steppable {
     }
 
     private NodeReport.Finding finding(State stable, RolloutRecord rollout) {
-        KeyUse keys = KeyUse.of(reads, RolloutKeys.of(stable, rollout));
+        RolloutKeys keys = RolloutKeys.of(stable, rollout);
+        KeyUse use = KeyUse.of(reads, keys);
         Optional<Trial> trial = trials.find(rollout.id());
-        trial.ifPresent(open -> open.onKeyUse(keys));
-        return trial.map(open -> open.finding(keys)).orElse(NodeReport.Finding.without(keys));
+        trial.ifPresent(open -> open.onKeyUse(use));
+        return trial.map(open -> open.finding(use, keys)).orElse(NodeReport.Finding.without(use));
     }
 
     private NodeReport.Role role() {

@@ -150,8 +150,19 @@ final class Trial {
         }
     }
 
-    NodeReport.Finding finding(KeyUse keys) {
-        return new NodeReport.Finding(keys, wellNanos, servedStep, fault(), pendingReason);
+    /**
+     * What the leader is told. In a rollout for requests it ignores a node that no key reaches. But a setting can be closed or
+     * garbage-collected after its candidate has done harm, so a node that was affected once reports all keys as reached.
+     */
+    NodeReport.Finding finding(KeyUse present, RolloutKeys keys) {
+        KeyUse use = isForRequests && wasAffected()
+                ? new KeyUse(keys.all(), present.read(), present.needingRestart())
+                : present;
+        return new NodeReport.Finding(use, wellNanos, servedStep, fault(), pendingReason);
+    }
+
+    private boolean wasAffected() {
+        return isRead || fault.get() != null || lastRun == LastRun.UNWELL;
     }
 
     /** What went wrong, in this run of the node or the last; empty if nothing did. */

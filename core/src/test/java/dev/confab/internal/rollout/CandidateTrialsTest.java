@@ -9,11 +9,14 @@ import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.Admission;
 import dev.confab.internal.state.rollout.RolloutAction;
+import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.internal.watch.ManualExecutor;
 import dev.confab.replica.BoundExceededException;
 import dev.confab.rollout.Audience;
+import dev.confab.settings.Setting;
 import dev.confab.settings.Subject;
 import dev.confab.settings.ValueType;
 import java.io.IOException;
@@ -276,6 +279,71 @@ final class CandidateTrialsTest {
         assertThat(finding().fault()).isEqualTo("check errors failed");
     }
 
+    @Test
+    void shouldStayAffectedAfterTheSettingThatServedARequestIsGone() {
+        audience = Audience.requests();
+        start();
+        run(2);
+        assertThat(isAffected()).isFalse();
+
+        try (Setting<String> setting = node.settings.setting(Layers.of("app"), "a", ValueType.of(String.class), "")) {
+            setting.get(Subject.of(1));
+        }
+        run(1);
+
+        assertThat(isAffected()).isTrue();
+    }
+
+    @Test
+    void shouldStayAffectedAfterTheSettingThatRejectedACandidateIsGone() {
+        audience = Audience.requests();
+        start();
+
+        trials.report("r2", "a setting rejects a");
+
+        assertThat(isAffected()).isTrue();
+    }
+
+    @Test
+    void shouldStayAffectedAfterARestartOnlyIfItWasUnwell() {
+        audience = Audience.requests();
+        start();
+        start();
+        assertThat(trial().fault()).isEqualTo(LastRun.DIED.fault());
+        assertThat(isAffected()).isFalse();
+
+        trials.report("r2", "a setting rejects a");
+        run(2);
+        start();
+
+        assertThat(isAffected()).isTrue();
+    }
+
+    @Test
+    void shouldNotClaimKeysInARolloutForNodes() {
+        start();
+
+        trial().onKeyUse(SimulatedRollout.READS_BOTH);
+
+        assertThat(finding().keys()).isEqualTo(KeyUse.NONE);
+    }
+
+    @Test
+    void shouldTakeABaselineWhileTheApplicationAddsACheck() {
+        checks = new HealthChecks(task -> {
+            checks.add("late", () -> true);
+            task.run();
+        });
+        checks.add("early", () -> false);
+
+        assertThat(checks.baseline(now).stillFailing()).contains("early");
+    }
+
+    /** Whether the leader counts this node in a rollout for requests, although it has no setting now. */
+    private boolean isAffected() {
+        return !finding().keys().reached().isEmpty();
+    }
+
     private void restartThreeTimes(int runSeconds) {
         for (int i = 0; i < 3; i++) {
             start();
@@ -313,7 +381,10 @@ final class CandidateTrialsTest {
     }
 
     private NodeReport.Finding finding() {
-        return trial().finding(KeyUse.NONE);
+        State stable = node.replica.state();
+        return trial().finding(
+                        KeyUse.NONE,
+                        RolloutKeys.of(stable, Rollouts.find(stable, "r2").orElseThrow()));
     }
 
     private Trial trial() {

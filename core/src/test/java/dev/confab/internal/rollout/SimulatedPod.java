@@ -167,6 +167,6 @@ final class SimulatedPod {
             return NodeReport.Finding.without(use);
         }
         trial.onKeyUse(use);
-        return trial.finding(use);
+        return trial.finding(use, cluster.keys);
     }
 }

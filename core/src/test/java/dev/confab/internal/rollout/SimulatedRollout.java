@@ -41,6 +41,7 @@ final class SimulatedRollout {
     static final KeyUse LISTENS = new KeyUse(READS_BOTH.reached(), new BitSet(), new BitSet());
 
     final Client client;
+    final RolloutKeys keys;
     final Map<PeerId, Member> nodes = new TreeMap<>();
     final List<PeerId> voters = new ArrayList<>();
     final Set<PeerId> silent = new HashSet<>();
@@ -74,6 +75,7 @@ final class SimulatedRollout {
         start = new Command.StartRollout(
                 plan, List.of(new Operation.Put("app", "a", "1"), new Operation.Put("app", "b", "1")), false);
         send(start);
+        keys = RolloutKeys.of(client.machine.state(), rollout);
     }
 
     static KeyUse reads(long keys) {
@@ -148,10 +150,10 @@ final class SimulatedRollout {
 
     /** What a preview would say before the first round. */
     List<String> forecast() {
-        RolloutKeys keys = RolloutKeys.ofPreview(client.machine.state(), start);
+        RolloutKeys previewed = RolloutKeys.ofPreview(client.machine.state(), start);
         Map<PeerId, NodeReport> reports = nodes.keySet().stream()
                 .collect(Collectors.toMap(node -> node, node -> report(node, NodeReport.PREVIEW)));
-        return new Forecaster(start, keys)
+        return new Forecaster(start, previewed)
                 .forecast(List.copyOf(nodes.values()), new Reports(reports, outdated), risk())
                 .lines();
     }
@@ -177,7 +179,7 @@ final class SimulatedRollout {
     private void beginRound(PeerId voter) {
         State state = client.machine.state();
         long ledTerm = hasLeader && voter.equals(leader()) ? term : 0;
-        judges.computeIfAbsent(voter, absent -> new RolloutJudge(rollout, RolloutKeys.of(state, rollout)))
+        judges.computeIfAbsent(voter, absent -> new RolloutJudge(rollout, keys))
                 .beginRound(rollout, new Round(ledTerm, state.settings().version(), nodes, left, now));
     }
 
