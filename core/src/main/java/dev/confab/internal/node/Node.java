@@ -1,69 +1,40 @@
 package dev.confab.internal.node;
 
-import dev.confab.gossip.Discovery;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.SerialExecutor;
-import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.Steppable;
-import dev.confab.internal.gossip.Survey;
-import dev.confab.internal.gossip.membership.Member;
-import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.Transport;
-import dev.confab.internal.health.ConnectionMonitor;
 import dev.confab.internal.health.LeaderChanges;
 import dev.confab.internal.health.NodeHealth;
-import dev.confab.internal.health.SeedContacts;
 import dev.confab.internal.history.History;
-import dev.confab.internal.leader.BackgroundProposer;
-import dev.confab.internal.leader.CommitPublisher;
-import dev.confab.internal.leader.Compactor;
-import dev.confab.internal.leader.FirstCommitProposer;
-import dev.confab.internal.leader.LeaderTasks;
-import dev.confab.internal.leader.TickProposer;
 import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.Identity;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
-import dev.confab.internal.local.PeerRejections;
 import dev.confab.internal.local.PendingFutures;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.local.Readiness;
-import dev.confab.internal.raft.Ledger;
-import dev.confab.internal.raft.RejectedRequest;
-import dev.confab.internal.raft.Voters;
 import dev.confab.internal.replica.Replica;
-import dev.confab.internal.rollout.NodeAudience;
 import dev.confab.internal.rollout.NodeRollouts;
 import dev.confab.internal.rollout.RolloutDriver;
 import dev.confab.internal.settings.LinkedRecords;
+import dev.confab.internal.settings.SettingHub;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.voters.NodeContext;
-import dev.confab.internal.voters.PeerProgress;
-import dev.confab.internal.voters.RulesUpgrade;
 import dev.confab.internal.voters.VoterAdmin;
-import dev.confab.internal.voters.VoterChangeNotifier;
 import dev.confab.internal.voters.VoterLifecycle;
-import dev.confab.internal.voters.VoterProtocol;
-import dev.confab.internal.watch.ListenerRegistry;
 import dev.confab.internal.write.ApplicationCalls;
-import dev.confab.internal.write.CatchUp;
 import dev.confab.internal.write.CheckedWrites;
-import dev.confab.internal.write.CommandSender;
-import dev.confab.internal.write.LeaderRoute;
-import dev.confab.internal.write.ListenerWaits;
-import dev.confab.internal.write.NodeChecks;
-import dev.confab.internal.write.TokenBarrier;
 import dev.confab.internal.write.WriteTotals;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.ClosedException;
 import dev.confab.model.Outcome;
 import dev.confab.model.Token;
 import dev.confab.runtime.NodeReport;
-import dev.confab.runtime.PeerEvent;
 import dev.confab.schema.Violations;
 import dev.confab.settings.Rejection;
 import java.security.SecureRandom;
@@ -75,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,151 +56,114 @@ import org.jspecify.annotations.Nullable;
 public final class Node implements AutoCloseable {
 
     private static final Log log = Log.of(Node.class);
-    private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(5);
 
     private final NodeOptions options;
-    private final Random random = new SecureRandom();
     private final Clock clock = Clock.systemUTC();
     private final NodeThreads threads;
     private final LocalState local;
     private final ReadPath reads;
-    private final Readiness readiness;
-    private final Transport transport;
-    private final Gossip gossip;
-    private final RejectingNodes rejectingNodes;
-    private final CommitPublisher commitPublisher;
-    private final CommandSender commandSender;
-    private final Writer writer;
-    private final CheckedWrites checkedWrites;
     private final ApplicationCalls calls;
-    private final VoterLifecycle voterLifecycle;
-    private final VoterProtocol voterProtocol;
-    private final ClusterView cluster;
-    private final VoterAdmin voterAdmin;
-    private final ListenerWaits listenerWaits;
-    private final TokenBarrier tokens;
-    private final NodeHealth nodeHealth;
-    private final LeaderChanges leaderChanges;
+    private final Networking network;
+    private final Readiness readiness;
+    private final RejectingNodes rejectingNodes;
     private final NodeRollouts rollouts;
+    private final Writing writing;
+    private final Agreement agreement;
+    private final VoterAdmin voterAdmin;
+    private final ClusterView cluster;
+    private final NodeHealth nodeHealth;
+    private final NodeProblems problems;
+    private final LeaderChanges leaderChanges;
     private final Surveys surveys;
     private final List<Steppable> parts;
-    private volatile @Nullable DiscoveryPoller discoveryPoller;
     private boolean isClosed;
 
+    /** Parts that need a later one get it through a future, which is complete before the node hears anybody. */
     private Node(NodeOptions options, NodeThreads threads, @Nullable DataDirectory directory, boolean isObserver) {
         PeerId name = options.node();
-        this.options = options;
-        this.threads = threads;
+        Random random = new SecureRandom();
+        CompletableFuture<Transport> transport = new CompletableFuture<>();
+        CompletableFuture<VoterLifecycle> voting = new CompletableFuture<>();
         Identity unkept =
                 Identity.fresh(options.cluster(), name, random.nextLong()).withIncarnation(clock.millis());
-        this.local = new LocalState(options, directory, unkept, threads, this::greetAgain);
-        Replica replica = local.replica();
+        this.options = options;
+        this.threads = threads;
+        this.local = new LocalState(options, directory, unkept, threads, () -> {
+            if (transport.isDone()) { // else the cluster is known from the disk, and the first greeting names it
+                transport.join().greetAgain();
+            }
+        });
         this.reads = new ReadPath(name.name(), local, threads);
         this.calls = new ApplicationCalls(threads);
-        PeerRejections peerRejections = new PeerRejections(System::nanoTime);
-        this.readiness = new Readiness(name.name(), peerRejections);
-        this.transport = NodeNetwork.transport(
-                options, local.identity().incarnation(), local.clusterBinding()::peerIdentity, this::refuse);
-        ListenerRegistry<PeerEvent> peerWatches = new ListenerRegistry<>(name.name(), "peers", threads.listeners());
-        PeerProgress peerProgress = new PeerProgress();
-        ConnectionMonitor connection = new ConnectionMonitor(name.name(), threads.listeners(), System::nanoTime);
-        GossipEvents events = new GossipEvents(
-                name,
-                peerWatches,
-                peerProgress,
-                connection,
-                peerRejections,
-                readiness,
-                this::voterLifecycle,
-                threads::wakeLoop);
-        SeedContacts contacts = new SeedContacts(
-                SeedContacts.others(options, transport.advertised()), local.voterAddresses(), System::nanoTime);
-        transport.onStateChange(contacts::onConnection);
-        this.gossip = NodeNetwork.gossip(options, local, transport, threads.loop(), random, events);
-        HistoryExchange.open(local.history(), gossip, transport, random);
-        this.rejectingNodes = RejectingNodes.open(
-                gossip, transport, () -> reads.settings().rejected().size(), System::nanoTime);
-        this.commitPublisher = new CommitPublisher(
-                replica,
-                gossip,
-                threads,
-                local.clusterBinding(),
-                this::onVoters,
-                readiness::fail,
-                this::onRefused,
-                local::onLedgerSnapshot);
-        gossip.viewAge().ask(commitPublisher::confirmedNanos);
-        LeaderRoute route = new LeaderRoute(name, transport, gossip::addressOf, this::peerIds);
-        this.commandSender = new CommandSender(route, random.nextLong(), this::head, System::nanoTime, this::depart);
-        CatchUp catchUp = new CatchUp.ByGossip(gossip, route, replica);
-        NodeContext context = new NodeContext(
+        this.network = new Networking(options, local, threads, random, voting::join);
+        transport.complete(network.transport);
+        this.readiness = network.readiness;
+        NodeContext context = network.context(clock, threads, local, !isObserver);
+        this.rollouts = new NodeRollouts(
+                context, reads, network.survey, () -> voting.join().isVoting(), System::nanoTime);
+        this.writing = new Writing(context, reads, random, rollouts::allShown);
+        this.agreement = new Agreement(context, local, network.peerWatches, random);
+        voting.complete(agreement.lifecycle);
+        this.voterAdmin = new VoterAdmin(
+                name.name(), writing.writer, agreement.protocol, agreement.rulesUpgrade, new PendingFutures());
+        this.cluster = new ClusterView(
+                network.gossip, network.route, agreement.lifecycle, network.peerWatches, network.peerProgress);
+        this.nodeHealth = new NodeHealth(
                 options,
-                clock,
-                threads,
-                directory,
-                transport,
-                gossip,
-                route,
-                replica,
-                peerProgress,
+                local,
+                network.gossip,
+                agreement.lifecycle,
                 readiness,
-                !isObserver);
-        Survey survey = new Survey(name, transport, threads.loop(), System::nanoTime);
-        this.rollouts =
-                new NodeRollouts(context, reads, survey, () -> voterLifecycle().isVoting(), System::nanoTime);
-        this.writer = new Writer(commandSender, replica, catchUp, threads, System::nanoTime, rollouts::allShown);
-        this.checkedWrites = new CheckedWrites(writer, replica, new NodeChecks(), threads.checks(), System::nanoTime);
-        this.tokens = new TokenBarrier(replica, catchUp, threads, rollouts::allShown);
-        VoterChangeNotifier voterChangeNotifier = new VoterChangeNotifier(name, peerWatches, gossip::addressOf);
-        this.voterLifecycle = new VoterLifecycle(context, commitPublisher, voterChangeNotifier);
-        this.nodeHealth =
-                new NodeHealth(options, local, gossip, voterLifecycle, readiness, connection, contacts, transport);
-        this.voterProtocol = new VoterProtocol(
-                context,
-                voterLifecycle,
-                () -> NodeAudience.withCandidates(
-                        replica.state(), gossip.members().values()),
-                System::nanoTime);
-        RulesUpgrade rulesUpgrade = new RulesUpgrade(context, voterLifecycle, voterProtocol, random);
-        this.cluster = new ClusterView(gossip, route, voterLifecycle, peerWatches, peerProgress);
-        HealthSurvey healthSurvey = new HealthSurvey(context, survey, rejectingNodes, this::healthAnswer);
-        this.surveys = new Surveys(context, reads, survey, rollouts, healthSurvey);
-        TickProposer tickProposer =
-                new TickProposer(replica, clock, new BackgroundProposer(replica, System::nanoTime, random.nextLong()));
-        replica.observe(tickProposer);
-        Compactor compactor = new Compactor(
-                local.history()::overdue, new BackgroundProposer(replica, System::nanoTime, random.nextLong()));
-        LeaderTasks duties = new LeaderTasks(
-                commitPublisher,
-                new FirstCommitProposer(replica, options.limits(), voterProtocol::commonRules, random),
-                tickProposer,
-                compactor,
-                voterLifecycle::ledger);
-        this.leaderChanges = new LeaderChanges(route::leader);
-        RolloutDriver rolloutDriver = new RolloutDriver(context, voterProtocol, survey, random, System::nanoTime);
+                network.connection,
+                network.contacts,
+                network.transport);
+        this.problems = new NodeProblems(context, local, agreement.lifecycle, rollouts, nodeHealth);
+        this.leaderChanges = new LeaderChanges(network.route::leader);
+        SettingHub settings = reads.settings();
+        this.rejectingNodes = RejectingNodes.open(
+                network.gossip, network.transport, () -> settings.rejected().size(), System::nanoTime);
+        HealthSurvey health = new HealthSurvey(
+                context, network.survey, rejectingNodes, healthAnswers(name, problems, settings, cluster));
+        this.surveys = new Surveys(context, reads, network.survey, rollouts, health);
         this.parts = List.of(
-                gossip,
+                network.gossip,
                 nodeHealth,
                 leaderChanges,
                 reads,
-                voterLifecycle,
-                voterProtocol,
-                duties,
+                agreement.lifecycle,
+                agreement.protocol,
+                agreement.leaderTasks,
                 rollouts,
-                rolloutDriver,
-                survey,
-                commandSender);
-        this.voterAdmin = new VoterAdmin(name.name(), writer, voterProtocol, rulesUpgrade, new PendingFutures());
-        this.listenerWaits = new ListenerWaits(name.name(), writer, reads);
+                new RolloutDriver(context, agreement.protocol, network.survey, random, System::nanoTime),
+                network.survey,
+                writing.sender);
+    }
+
+    private static Supplier<HealthAnswer> healthAnswers(
+            PeerId name, NodeProblems problems, SettingHub settings, ClusterView cluster) {
+        return () -> {
+            List<Rejection> rejected = settings.rejected();
+            return new HealthAnswer(
+                    new NodeReport(name.name(), problems.any(), rejected, rejected.size()), cluster.knownVoters());
+        };
+    }
+
+    private void open(boolean hasBeans) {
         new InitialSync(
                         options,
                         local,
-                        writer,
+                        writing.writer,
                         threads,
                         readiness,
-                        () -> peerProgress.heads().values())
+                        () -> network.peerProgress.heads().values())
                 .begin(); // before others change what it looks at
-        gossip.open();
+        network.open();
+        if (hasBeans) {
+            reads.beans().expect();
+        }
+        threads.step(parts);
+        network.startDiscovery();
+        log.info("[{}] started in cluster {} at {}", options.node(), options.cluster(), network.transport.advertised());
     }
 
     /**
@@ -265,13 +200,7 @@ public final class Node implements AutoCloseable {
                             new SecureRandom().nextLong(),
                             System.currentTimeMillis());
             Node node = new Node(options, threads, directory, isObserver);
-            if (hasBeans) {
-                node.reads.beans().expect();
-            }
-            threads.step(node.parts);
-            node.startDiscovery();
-            log.info(
-                    "[{}] started in cluster {} at {}", options.node(), options.cluster(), node.transport.advertised());
+            node.open(hasBeans);
             return node;
         } catch (RuntimeException | Error e) {
             threads.end(Shutdown.begin(options.node(), System::nanoTime).untilNanos(Shutdown.Stage.THREADS));
@@ -279,17 +208,6 @@ public final class Node implements AutoCloseable {
                 directory.close();
             }
             throw e;
-        }
-    }
-
-    private void startDiscovery() {
-        Discovery discovery = options.discovery();
-        if (discovery != null) {
-            discoveryPoller = DiscoveryPoller.start(
-                    options.node(),
-                    discovery,
-                    DISCOVERY_INTERVAL.toMillis(),
-                    found -> threads.loop().execute(() -> gossip.discovered(found)));
         }
     }
 
@@ -329,7 +247,7 @@ public final class Node implements AutoCloseable {
 
     /** What became of the writes of this node. */
     public WriteTotals writeTotals() {
-        return checkedWrites.totals();
+        return writing.checked.totals();
     }
 
     /** What was, on this node. */
@@ -372,7 +290,7 @@ public final class Node implements AutoCloseable {
 
     /** How many datagrams were rejected, by reason. */
     public Map<String, Long> rejections() {
-        return transport.rejections();
+        return network.transport.rejections();
     }
 
     public boolean isReady() {
@@ -389,24 +307,12 @@ public final class Node implements AutoCloseable {
      * For problems with the cluster see {@link NodeHealth#clusterProblem}.
      */
     public Optional<String> failure() {
-        return readiness
-                .failure()
-                .or(voterLifecycle::notice)
-                .or(voterLifecycle::missingVote)
-                .or(local::failure)
-                .or(threads::blocked)
-                .or(rollouts::problem);
+        return problems.ofThisNode();
     }
 
     /** What an operator has to act on: a {@link #failure}, else a problem with the cluster. */
     public Optional<String> problem() {
-        return failure().or(nodeHealth::clusterProblem);
-    }
-
-    private HealthAnswer healthAnswer() {
-        List<Rejection> rejected = reads.settings().rejected();
-        NodeReport report = new NodeReport(options.node().name(), problem(), rejected, rejected.size());
-        return new HealthAnswer(report, cluster.knownVoters());
+        return problems.any();
     }
 
     /** Blocks until there is a configuration to serve; see {@code Confab.awaitReady}. */
@@ -427,7 +333,7 @@ public final class Node implements AutoCloseable {
 
     /** Blocks until the listeners were told of all that was written before; see {@code Confab.awaitListeners}. */
     public void awaitListeners(Duration atMost) {
-        listenerWaits.await(atMost);
+        writing.listenerWaits.await(atMost);
     }
 
     /**
@@ -436,22 +342,22 @@ public final class Node implements AutoCloseable {
      * @throws IllegalArgumentException where it is another cluster's
      */
     public CompletableFuture<Long> awaitAtLeast(Token token, Duration atMost) {
-        return tokens.await(token, atMost);
+        return writing.tokens.await(token, atMost);
     }
 
     /** Checks a command and hands it to the leader; see {@link CheckedWrites} and {@link Writer}. */
     public CompletableFuture<Outcome> write(String author, String reason, Command command, Duration deadline) {
-        return checkedWrites.write(author, reason, command, deadline);
+        return writing.checked.write(author, reason, command, deadline);
     }
 
     /** What that command would lead to on this node as it is now; asks nobody and writes nothing. */
     public DryRunEvaluation rehearse(String author, String reason, Command command) {
-        return checkedWrites.rehearse(author, reason, command);
+        return writing.checked.rehearse(author, reason, command);
     }
 
     /** The present values of that namespace that break its present rules, on this node. */
     public Violations breaches(String namespace) {
-        return checkedWrites.breaches(namespace);
+        return writing.checked.breaches(namespace);
     }
 
     /**
@@ -469,30 +375,24 @@ public final class Node implements AutoCloseable {
             isClosed = true;
         }
         Shutdown shutdown = Shutdown.begin(options.node(), System::nanoTime);
-        GracefulLeave gracefulLeave = new GracefulLeave(
-                voterLifecycle.self(), voterLifecycle::ledger, voterProtocol::ask, gossip::leave, threads);
-        DiscoveryPoller looking = discoveryPoller;
-        if (looking != null) {
-            looking.close();
-        }
+        GracefulLeave gracefulLeave = agreement.gracefulLeave();
+        network.stopDiscovery();
         shutdown.await(
                 Shutdown.Stage.HANDOVER,
-                atMost ->
-                        CompletableFuture.allOf(rollouts.abortFailed(writer, atMost), gracefulLeave.handOver(atMost)));
+                atMost -> CompletableFuture.allOf(
+                        rollouts.abortFailed(writing.writer, atMost), gracefulLeave.handOver(atMost)));
         shutdown.await(Shutdown.Stage.SEAT, gracefulLeave::releaseSeat);
         nodeHealth.close();
-        commandSender.close();
-        listenerWaits.close();
+        writing.stopIntake();
         reads.close();
         shutdown.await(Shutdown.Stage.GOODBYE, atMost -> gracefulLeave.sayGoodbye());
         threads.endLoop(shutdown.untilNanos(Shutdown.Stage.LOOP));
         readiness.end(new ClosedException("node " + options.node() + " is closed")); // if nobody on the loop said more
-        CompletableFuture<Void> ledgerClosed = threads.apart(this::closeLedger);
+        CompletableFuture<Void> ledgerClosed = threads.apart(agreement::closeLedger);
         shutdown.await(Shutdown.Stage.LEDGER, atMost -> ledgerClosed);
-        shutdown.await(Shutdown.Stage.TRANSPORT, atMost -> threads.apart(transport::close));
+        shutdown.await(Shutdown.Stage.TRANSPORT, atMost -> threads.apart(network.transport::close));
         local.end();
-        writer.close();
-        tokens.close();
+        writing.close();
         voterAdmin.close();
         surveys.close();
         rollouts.close();
@@ -500,50 +400,5 @@ public final class Node implements AutoCloseable {
         threads.end(shutdown.untilNanos(Shutdown.Stage.THREADS));
         log.info("[{}] stopped at {}", options.node(), head());
         LinkedRecords.forget();
-    }
-
-    /** Only when the loop has ended, however late: it may be opening one. */
-    private void closeLedger() {
-        threads.awaitLoop();
-        Ledger own = voterLifecycle.ledger();
-        if (own != null) {
-            own.close();
-        }
-    }
-
-    /** The loop must know of writes, or it would sleep over their deadlines. */
-    private void depart(Runnable departure) {
-        threads.departures().execute(departure);
-        threads.wakeLoop();
-    }
-
-    private VoterLifecycle voterLifecycle() {
-        return voterLifecycle;
-    }
-
-    private void onVoters(Voters voters) {
-        voterLifecycle.onVoters(voters);
-    }
-
-    private void onRefused(RejectedRequest refused) {
-        local.history().onRefused(refused.proposed(), refused.request(), refused.decision());
-    }
-
-    private List<PeerId> peerIds() {
-        return gossip.peers().stream().map(Member::id).toList();
-    }
-
-    /** May be asked before the node is put together: the port is open first. */
-    private Optional<String> refuse(Hello hello) {
-        Gossip running = gossip;
-        return running == null ? Optional.empty() : running.refuse(hello);
-    }
-
-    /** The cluster's first state is on disk already where the replica starts with it: before there is a transport. */
-    private void greetAgain() {
-        Transport open = transport;
-        if (open != null) {
-            open.greetAgain();
-        }
     }
 }

@@ -1,0 +1,85 @@
+package dev.confab.internal.node;
+
+import dev.confab.internal.gossip.Gossip;
+import dev.confab.internal.leader.BackgroundProposer;
+import dev.confab.internal.leader.CommitPublisher;
+import dev.confab.internal.leader.Compactor;
+import dev.confab.internal.leader.FirstCommitProposer;
+import dev.confab.internal.leader.LeaderTasks;
+import dev.confab.internal.leader.TickProposer;
+import dev.confab.internal.local.LocalState;
+import dev.confab.internal.raft.Ledger;
+import dev.confab.internal.replica.Replica;
+import dev.confab.internal.rollout.NodeAudience;
+import dev.confab.internal.voters.NodeContext;
+import dev.confab.internal.voters.RulesUpgrade;
+import dev.confab.internal.voters.VoterChangeNotifier;
+import dev.confab.internal.voters.VoterLifecycle;
+import dev.confab.internal.voters.VoterProtocol;
+import dev.confab.internal.watch.ListenerRegistry;
+import dev.confab.runtime.PeerEvent;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+
+/** The parts of a node that vote, and that lead when it is elected. On a follower they wait for an invitation. Thread-safe. */
+final class Agreement {
+
+    final VoterLifecycle lifecycle;
+    final VoterProtocol protocol;
+    final RulesUpgrade rulesUpgrade;
+    final LeaderTasks leaderTasks;
+
+    private final NodeContext context;
+
+    Agreement(NodeContext context, LocalState local, ListenerRegistry<PeerEvent> peerWatches, Random random) {
+        Replica replica = context.replica();
+        Gossip gossip = context.gossip();
+        CompletableFuture<VoterLifecycle> voting =
+                new CompletableFuture<>(); // it needs the publisher, which reports to it
+        CommitPublisher publisher = new CommitPublisher(
+                replica,
+                gossip,
+                context.threads(),
+                local.clusterBinding(),
+                voters -> voting.join().onVoters(voters),
+                context.readiness()::fail,
+                refused -> local.history().onRefused(refused.proposed(), refused.request(), refused.decision()),
+                local::onLedgerSnapshot);
+        gossip.viewAge().ask(publisher::confirmedNanos);
+        this.context = context;
+        this.lifecycle = new VoterLifecycle(
+                context, publisher, new VoterChangeNotifier(context.options().node(), peerWatches, gossip::addressOf));
+        voting.complete(lifecycle);
+        this.protocol = new VoterProtocol(
+                context,
+                lifecycle,
+                () -> NodeAudience.withCandidates(
+                        replica.state(), gossip.members().values()),
+                System::nanoTime);
+        this.rulesUpgrade = new RulesUpgrade(context, lifecycle, protocol, random);
+        TickProposer ticks = new TickProposer(
+                replica, context.clock(), new BackgroundProposer(replica, System::nanoTime, random.nextLong()));
+        replica.observe(ticks);
+        this.leaderTasks = new LeaderTasks(
+                publisher,
+                new FirstCommitProposer(replica, context.options().limits(), protocol::commonRules, random),
+                ticks,
+                new Compactor(
+                        local.history()::overdue, new BackgroundProposer(replica, System::nanoTime, random.nextLong())),
+                lifecycle::ledger);
+    }
+
+    GracefulLeave gracefulLeave() {
+        return new GracefulLeave(
+                lifecycle.self(), lifecycle::ledger, protocol::ask, context.gossip()::leave, context.threads());
+    }
+
+    /** Waits for the end of the loop first, however late that is: the loop may be opening a ledger. */
+    void closeLedger() {
+        context.threads().awaitLoop();
+        Ledger own = lifecycle.ledger();
+        if (own != null) {
+            own.close();
+        }
+    }
+}

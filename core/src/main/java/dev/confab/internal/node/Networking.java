@@ -1,0 +1,129 @@
+package dev.confab.internal.node;
+
+import dev.confab.gossip.Discovery;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.Gossip;
+import dev.confab.internal.gossip.NodeLoop;
+import dev.confab.internal.gossip.Survey;
+import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.gossip.transport.Transport;
+import dev.confab.internal.health.ConnectionMonitor;
+import dev.confab.internal.health.SeedContacts;
+import dev.confab.internal.local.LocalState;
+import dev.confab.internal.local.NodeOptions;
+import dev.confab.internal.local.NodeThreads;
+import dev.confab.internal.local.PeerRejections;
+import dev.confab.internal.local.Readiness;
+import dev.confab.internal.voters.NodeContext;
+import dev.confab.internal.voters.PeerProgress;
+import dev.confab.internal.voters.VoterLifecycle;
+import dev.confab.internal.watch.ListenerRegistry;
+import dev.confab.internal.write.LeaderRoute;
+import dev.confab.runtime.PeerEvent;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The parts of a node that talk to others: transport, gossip and the route to the leader. It hears nobody before {@link #open}. Thread-safe. */
+final class Networking {
+
+    private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(5);
+
+    final Transport transport;
+    final Gossip gossip;
+    final LeaderRoute route;
+    final Survey survey;
+    final SeedContacts contacts;
+    final ConnectionMonitor connection;
+    final ListenerRegistry<PeerEvent> peerWatches;
+    final PeerProgress peerProgress = new PeerProgress();
+    final Readiness readiness;
+
+    private final NodeOptions options;
+    private final NodeLoop loop;
+    private volatile @Nullable DiscoveryPoller discoveryPoller;
+
+    /**
+     * Binds the port.
+     *
+     * @param voterLifecycle asked only after {@link #open}
+     */
+    Networking(
+            NodeOptions options,
+            LocalState local,
+            NodeThreads threads,
+            Random random,
+            Supplier<VoterLifecycle> voterLifecycle) {
+        PeerId name = options.node();
+        PeerRejections rejections = new PeerRejections(System::nanoTime);
+        CompletableFuture<Gossip> gossiping = new CompletableFuture<>(); // the port is open first
+        this.options = options;
+        this.loop = threads.loop();
+        this.readiness = new Readiness(name.name(), rejections);
+        this.transport = NodeNetwork.transport(
+                options,
+                local.identity().incarnation(),
+                local.clusterBinding()::peerIdentity,
+                hello -> gossiping.isDone() ? gossiping.join().refuse(hello) : Optional.empty());
+        this.peerWatches = new ListenerRegistry<>(name.name(), "peers", threads.listeners());
+        this.connection = new ConnectionMonitor(name.name(), threads.listeners(), System::nanoTime);
+        this.contacts = new SeedContacts(
+                SeedContacts.others(options, transport.advertised()), local.voterAddresses(), System::nanoTime);
+        transport.onStateChange(contacts::onConnection);
+        GossipEvents events = new GossipEvents(
+                name, peerWatches, peerProgress, connection, rejections, readiness, voterLifecycle, threads::wakeLoop);
+        Gossip made = NodeNetwork.gossip(options, local, transport, loop, random, events);
+        gossiping.complete(made);
+        this.gossip = made;
+        this.route = new LeaderRoute(
+                name,
+                transport,
+                made::addressOf,
+                () -> made.peers().stream().map(Member::id).toList());
+        this.survey = new Survey(name, transport, loop, System::nanoTime);
+        HistoryExchange.open(local.history(), made, transport, random);
+    }
+
+    /** What the parts that build on this one need. */
+    NodeContext context(Clock clock, NodeThreads threads, LocalState local, boolean mayVote) {
+        return new NodeContext(
+                options,
+                clock,
+                threads,
+                local.directory(),
+                transport,
+                gossip,
+                route,
+                local.replica(),
+                peerProgress,
+                readiness,
+                mayVote);
+    }
+
+    /** Begins to hear others. */
+    void open() {
+        gossip.open();
+    }
+
+    void startDiscovery() {
+        Discovery discovery = options.discovery();
+        if (discovery != null) {
+            discoveryPoller = DiscoveryPoller.start(
+                    options.node(),
+                    discovery,
+                    DISCOVERY_INTERVAL.toMillis(),
+                    found -> loop.execute(() -> gossip.discovered(found)));
+        }
+    }
+
+    void stopDiscovery() {
+        DiscoveryPoller poller = discoveryPoller;
+        if (poller != null) {
+            poller.close();
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package dev.confab.internal.node;
+
+import dev.confab.internal.health.NodeHealth;
+import dev.confab.internal.local.LocalState;
+import dev.confab.internal.rollout.NodeRollouts;
+import dev.confab.internal.voters.NodeContext;
+import dev.confab.internal.voters.VoterLifecycle;
+import java.util.Optional;
+
+/** What an operator has to act on; of several problems the gravest. Thread-safe. */
+record NodeProblems(
+        NodeContext context, LocalState local, VoterLifecycle voting, NodeRollouts rollouts, NodeHealth health) {
+
+    /** A permanent failure, a rejection by peers, a missing vote, the disk, a blocked callback or a rollout. */
+    Optional<String> ofThisNode() {
+        return context.readiness()
+                .failure()
+                .or(voting::notice)
+                .or(voting::missingVote)
+                .or(local::failure)
+                .or(context.threads()::blocked)
+                .or(rollouts::problem);
+    }
+
+    /** A problem of this node, else one with the cluster. */
+    Optional<String> any() {
+        return ofThisNode().or(health::clusterProblem);
+    }
+}

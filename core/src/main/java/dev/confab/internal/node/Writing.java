@@ -1,0 +1,54 @@
+package dev.confab.internal.node;
+
+import dev.confab.internal.local.NodeThreads;
+import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.replica.Replica;
+import dev.confab.internal.voters.NodeContext;
+import dev.confab.internal.write.CatchUp;
+import dev.confab.internal.write.CheckedWrites;
+import dev.confab.internal.write.CommandSender;
+import dev.confab.internal.write.ListenerWaits;
+import dev.confab.internal.write.NodeChecks;
+import dev.confab.internal.write.TokenBarrier;
+import dev.confab.internal.write.Writer;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+
+/** The parts of a node that carry its writes to the leader, and wait until it shows them. Thread-safe. */
+final class Writing {
+
+    final CommandSender sender;
+    final Writer writer;
+    final CheckedWrites checked;
+    final TokenBarrier tokens;
+    final ListenerWaits listenerWaits;
+
+    /** The function returns a future of the moment at which this node shows a revision, as for {@link Writer}. */
+    Writing(NodeContext context, ReadPath reads, Random random, LongFunction<CompletableFuture<Void>> shown) {
+        Replica replica = context.replica();
+        NodeThreads threads = context.threads();
+        CatchUp catchUp = new CatchUp.ByGossip(context.gossip(), context.route(), replica);
+        this.sender = new CommandSender(
+                context.route(), random.nextLong(), () -> replica.state().head(), System::nanoTime, departure -> {
+                    threads.departures().execute(departure);
+                    threads.wakeLoop(); // or it would sleep over the write's deadline
+                });
+        this.writer = new Writer(sender, replica, catchUp, threads, System::nanoTime, shown);
+        this.checked = new CheckedWrites(writer, replica, new NodeChecks(), threads.checks(), System::nanoTime);
+        this.tokens = new TokenBarrier(replica, catchUp, threads, shown);
+        this.listenerWaits = new ListenerWaits(context.options().node().name(), writer, reads);
+    }
+
+    /** Fails the writes that are not decided, and takes no more. */
+    void stopIntake() {
+        sender.close();
+        listenerWaits.close();
+    }
+
+    /** Ends the waits for this node's replica. Call it after the loop has ended. */
+    void close() {
+        writer.close();
+        tokens.close();
+    }
+}
