@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.gossip.transport.Tls;
 import dev.confab.gossip.wire.Head;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -91,6 +92,12 @@ public final class TestCluster
         return this;
     }
 
+    /** Nodes that are started from now on have the certificate {@link TestAuthority#VOTER} and believe only that one. */
+    public TestCluster believingOnlyVoters() {
+        return tuned(
+                options -> options.tls(TestAuthority.tls(TestAuthority.VOTER).voters(TestAuthority.VOTER)));
+    }
+
     public TestCluster startAll() {
         for (int i = 0; i < addresses.size(); i++) {
             start(i);
@@ -126,18 +133,28 @@ public final class TestCluster
         return joinAll(List.of(name)).get(0);
     }
 
-    /** Starts such nodes at once and waits until all are ready. */
-    public List<Confab> joinAll(List<String> names) {
-        List<Confab> nodes = names.stream().map(this::guest).toList();
-        nodes.forEach(node -> running.put(1000 + running.size(), node));
-        nodes.forEach(node -> node.awaitReady(PATIENCE));
-        return nodes;
+    /** Starts such a node with the certificate of that name, which believes only {@link TestAuthority#VOTER}. */
+    public Confab join(String name, String certificateName) {
+        Tls tls = TestAuthority.tls(certificateName).voters(TestAuthority.VOTER);
+        return launch(name, options -> options.tls(tls)).awaitReady(PATIENCE);
     }
 
-    private Confab guest(String name) {
+    /** Starts such a node with more options, and does not wait for it. */
+    public Confab launch(String name, UnaryOperator<ConfabOptions.Builder> more) {
         ConfabOptions.Builder options =
                 ConfabOptions.builder().cluster("test").node(name).seeds(addresses);
-        return Confab.start(tuning.apply(options).build());
+        Confab node = Confab.start(more.apply(tuning.apply(options)).build());
+        running.put(1000 + running.size(), node);
+        return node;
+    }
+
+    /** Starts such nodes at once and waits until all are ready. */
+    public List<Confab> joinAll(List<String> names) {
+        List<Confab> nodes = names.stream()
+                .map(name -> launch(name, UnaryOperator.identity()))
+                .toList();
+        nodes.forEach(node -> node.awaitReady(PATIENCE));
+        return nodes;
     }
 
     /** Where the voters listen: the seeds of all. */
