@@ -1,5 +1,6 @@
 package dev.confab.internal.history;
 
+import dev.confab.access.Grant;
 import dev.confab.history.AuditChange;
 import dev.confab.history.AuditEntry;
 import dev.confab.internal.gossip.wire.MalformedException;
@@ -64,6 +65,12 @@ final class AuditEntries {
                     key,
                     before.map(AuditEntries::candidate),
                     after.map(AuditEntries::candidate));
+        }
+        if (SystemNamespaces.isAccess(namespace)) {
+            return new AuditChange("grant", SystemNamespaces.subject(namespace), key, before, after);
+        }
+        if (namespace.equals(SystemNamespaces.ACCESS_MODE)) {
+            return new AuditChange("access-mode", Grant.EVERYTHING, "", before, after);
         }
         String path = namespace.substring(SystemNamespaces.PREFIX.length());
         int slash = path.indexOf('/');

@@ -8,6 +8,7 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.Request;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.access.Authors;
 import dev.confab.model.Condition;
 import dev.confab.model.Outcome;
 import dev.confab.model.RequestId;
@@ -89,8 +90,12 @@ final class RejectedRequests {
         }
     }
 
+    /** Keeps the proven end of an author, or a long one could hide it. */
     private static Cause shortened(Cause cause) {
-        return new Cause(cut(cause.author(), TEXT_CHARS_MAX), cause.node(), cut(cause.reason(), TEXT_CHARS_MAX));
+        int proven = Authors.provenFrom(cause.author());
+        String author = cut(cause.author().substring(0, proven), TEXT_CHARS_MAX)
+                + cause.author().substring(proven);
+        return new Cause(author, cause.node(), cut(cause.reason(), TEXT_CHARS_MAX));
     }
 
     /** By code points: half a character is no text. */

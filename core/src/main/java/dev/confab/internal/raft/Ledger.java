@@ -23,22 +23,21 @@ public interface Ledger extends AutoCloseable {
     /**
      * Puts a batch into the log as one entry and waits until it is committed and applied here.
      *
+     * @param caller who sent it, as this node has proven
      * @param items the count of items, then each as {@code RequestCodec} writes it, at most {@link #BATCH_BYTES_MAX} bytes
      * @return a future of one answer per item, in order. It fails with {@link NotLeaderException} if the batch was surely not
      *     taken, and with any other exception if it may or may not be committed, also if the engine does not answer in time. It
      *     completes on a thread of the engine: hand off before doing anything that may block.
      */
-    CompletableFuture<List<Answer>> propose(byte[] items);
+    CompletableFuture<List<Answer>> propose(Caller caller, byte[] items);
 
-    /** As {@link #propose(byte[])}, for the writes of an application on this or another node. */
-    default CompletableFuture<List<Answer>> propose(Caller caller, byte[] items) {
-        return propose(items);
+    /** As {@link #propose(Caller, byte[])}, for the leader's own commands. Never for bytes of a peer or an application. */
+    default CompletableFuture<List<Answer>> propose(byte[] items) {
+        return propose(Caller.LEADER, items);
     }
 
-    /** What this voter denied or would have denied since it started, the most recent first. */
-    default List<Denial> denials() {
-        return List.of();
-    }
+    /** The rights that callers lacked since this ledger was opened, the most recent first; at most 1,000. */
+    List<Denial> denials();
 
     /** Who leads, as far as this voter knows. */
     Optional<PeerId> leader();

@@ -1,7 +1,8 @@
 package dev.confab.internal.raft;
 
+import dev.confab.access.Denial;
 import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.gossip.wire.MalformedException;
+import dev.confab.internal.state.access.Caller;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +18,7 @@ public final class MemoryLedger implements Ledger {
     private final PeerId self;
     private final ReplicatedStateMachine stateMachine;
     private final Proposer proposer;
+    private final ProposalGate gate;
     private volatile boolean isClosed;
 
     /** Applies on that executor, which must run one task at a time and in order. */
@@ -30,19 +32,20 @@ public final class MemoryLedger implements Ledger {
                 entry -> CompletableFuture.runAsync(() -> stateMachine.apply(entry), thread),
                 () -> {},
                 TimeoutScale.NONE);
+        this.gate = new ProposalGate(stateMachine, proposer, clock);
     }
 
     @Override
-    public CompletableFuture<List<Answer>> propose(byte[] items) {
+    public CompletableFuture<List<Answer>> propose(Caller caller, byte[] items) {
         if (!isLeader()) {
             return CompletableFuture.failedFuture(new NotLeaderException(null));
         }
-        try {
-            stateMachine.requireReadable(Batch.items(items));
-            return proposer.propose(items);
-        } catch (MalformedException | NotTakenException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+        return gate.propose(caller, items);
+    }
+
+    @Override
+    public List<Denial> denials() {
+        return stateMachine.denials().list();
     }
 
     @Override
@@ -104,6 +107,11 @@ public final class MemoryLedger implements Ledger {
         @Override
         public void onApplied(Batch batch, List<Answer> answers) {
             proposer.applied(batch, answers);
+        }
+
+        @Override
+        public boolean isLeader() {
+            return MemoryLedger.this.isLeader();
         }
 
         @Override

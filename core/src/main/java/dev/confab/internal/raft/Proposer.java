@@ -36,6 +36,9 @@ public final class Proposer {
      */
     static final Duration IDLE_ENTRY_MAX = Duration.ofSeconds(10);
 
+    /** In place of a caller, before the log has them. */
+    static final byte[] NO_STAMP = {};
+
     private final long origin;
     private final Clock clock;
     private final LongSupplier nanoTime;
@@ -48,7 +51,16 @@ public final class Proposer {
     private volatile Duration idleEntryMax;
 
     /** What one batch asks for; {@code body} is its items without their count. */
-    private record Proposal(int count, byte[] body, CompletableFuture<List<Answer>> answers) {}
+    private record Proposal(byte[] stamp, int count, byte[] body, CompletableFuture<List<Answer>> answers) {
+
+        boolean isStamped() {
+            return stamp.length > 0;
+        }
+
+        int bytes() {
+            return body.length + (isStamped() ? stamp.length + Short.BYTES : 0); // a stamp is followed by the count
+        }
+    }
 
     private record UnderWay(long number, List<Proposal> proposals, long sentNanos) {
 
@@ -78,10 +90,11 @@ public final class Proposer {
         this.idleEntryMax = scale.apply(IDLE_ENTRY_MAX);
     }
 
-    CompletableFuture<List<Answer>> propose(byte[] items) {
+    /** Proposes the items under that stamp, which is an encoded caller or {@link #NO_STAMP}. */
+    CompletableFuture<List<Answer>> propose(byte[] stamp, byte[] items) {
         WireReader reader = WireReader.of(items);
         int count = reader.readCount(Ledger.BATCH_ITEMS_MAX);
-        Proposal proposal = new Proposal(count, reader.readRaw(reader.remaining()), new CompletableFuture<>());
+        Proposal proposal = new Proposal(stamp, count, reader.readRaw(reader.remaining()), new CompletableFuture<>());
         synchronized (this) {
             if (waiting.size() >= WAITING_MAX) {
                 return CompletableFuture.failedFuture(
@@ -163,7 +176,7 @@ public final class Proposer {
             }
             next = take();
             underWay = next;
-            entry = Batch.encode(origin, next.number(), clock.instant(), merged(next));
+            entry = encode(next);
         }
         append.apply(entry).whenComplete((taken, failure) -> onReturn(next, failure));
     }
@@ -175,9 +188,10 @@ public final class Proposer {
         while (!waiting.isEmpty()) {
             Proposal proposal = waiting.getFirst();
             count += proposal.count();
-            bytes += proposal.body().length;
+            bytes += proposal.bytes();
             boolean fits = count <= Ledger.BATCH_ITEMS_MAX && bytes <= Ledger.BATCH_BYTES_MAX;
-            if (!fits && !together.isEmpty()) {
+            if (!together.isEmpty()
+                    && (!fits || proposal.isStamped() != together.get(0).isStamped())) {
                 break;
             }
             together.add(waiting.removeFirst());
@@ -185,10 +199,18 @@ public final class Proposer {
         return new UnderWay(++lastNumber, together, nanoTime.getAsLong());
     }
 
-    private static byte[] merged(UnderWay entry) {
-        WireWriter writer = WireWriter.create().writeCount(entry.count());
+    private byte[] encode(UnderWay entry) {
+        WireWriter writer = WireWriter.create();
+        if (entry.proposals().get(0).isStamped()) {
+            entry.proposals()
+                    .forEach(each -> writer.writeRaw(each.stamp())
+                            .writeCount(each.count())
+                            .writeRaw(each.body()));
+            return Batch.encodeStamped(origin, entry.number(), clock.instant(), writer.toBytes());
+        }
+        writer.writeCount(entry.count());
         entry.proposals().forEach(proposal -> writer.writeRaw(proposal.body()));
-        return writer.toBytes();
+        return Batch.encode(origin, entry.number(), clock.instant(), writer.toBytes());
     }
 
     private void onReturn(UnderWay returned, @Nullable Throwable failure) {

@@ -1,9 +1,9 @@
 package dev.confab.internal.raft;
 
+import dev.confab.access.Denial;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.transport.Transport;
-import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.journal.Disk;
 import dev.confab.internal.raft.engine.Engine;
 import dev.confab.internal.raft.engine.FirstElection;
@@ -14,6 +14,7 @@ import dev.confab.internal.raft.engine.LedgerType;
 import dev.confab.internal.raft.guard.EngineDefect;
 import dev.confab.internal.raft.storage.AcknowledgedPositionStore;
 import dev.confab.internal.raft.storage.ConfigurationFile;
+import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.text.Log;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.storage.system.Configuration;
@@ -50,6 +51,7 @@ public final class RaftLedger implements Ledger {
     private final LedgerListener listener;
     private final Consumer<Throwable> onDiskFailure;
     private final Proposer proposer;
+    private final ProposalGate gate;
     private final ReplicatedStateMachine stateMachine;
     private final Engine engine;
     private final AtomicInteger proposed = new AtomicInteger();
@@ -86,6 +88,7 @@ public final class RaftLedger implements Ledger {
                 TimeoutScale.of(options.electionTimeout()));
         Host host = new Host();
         this.stateMachine = new ReplicatedStateMachine(self.node().name(), host, listener);
+        this.gate = new ProposalGate(stateMachine, proposer, clock);
         this.engine = new Engine(
                 self, options, transport, addresses, new LedgerType(stateMachine), host, positionStores, leftOut);
         GuardedRaftContext context = engine.context();
@@ -190,21 +193,23 @@ public final class RaftLedger implements Ledger {
     }
 
     @Override
-    public CompletableFuture<List<Answer>> propose(byte[] items) {
+    public CompletableFuture<List<Answer>> propose(Caller caller, byte[] items) {
         if (!isLeader()) {
             return CompletableFuture.failedFuture(new NotLeaderException(leader().orElse(null)));
         }
-        try {
-            stateMachine.requireReadable(Batch.items(items));
-            proposed.incrementAndGet(); // before the look at the handover, which looks the other way round
-            if (leadershipTransfer.isUnderWay()) {
-                proposed.decrementAndGet();
-                return CompletableFuture.failedFuture(new NotTakenException("this leader hands over", null));
-            }
-            return proposer.propose(items).whenComplete((answers, failure) -> proposed.decrementAndGet());
-        } catch (MalformedException | NotTakenException e) {
-            return CompletableFuture.failedFuture(e);
+        proposed.incrementAndGet(); // before the look at the handover, which looks the other way round
+        if (leadershipTransfer.isUnderWay()) {
+            proposed.decrementAndGet();
+            return CompletableFuture.failedFuture(new NotTakenException("this leader hands over", null));
         }
+        CompletableFuture<List<Answer>> answers = gate.propose(caller, items);
+        CompletableFuture<List<Answer>> counted = answers.whenComplete((all, failure) -> proposed.decrementAndGet());
+        return answers.isDone() ? answers : counted; // a refusal stays unwrapped
+    }
+
+    @Override
+    public List<Denial> denials() {
+        return stateMachine.denials().list();
     }
 
     /** This node with its disk, as the group counts it. */
@@ -363,6 +368,11 @@ public final class RaftLedger implements Ledger {
         @Override
         public void onApplied(Batch batch, List<Answer> answers) {
             proposer.applied(batch, answers);
+        }
+
+        @Override
+        public boolean isLeader() {
+            return RaftLedger.this.isLeader();
         }
 
         @Override

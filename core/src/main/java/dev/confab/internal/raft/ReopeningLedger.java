@@ -1,6 +1,8 @@
 package dev.confab.internal.raft;
 
+import dev.confab.access.Denial;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.time.Duration;
@@ -74,9 +76,17 @@ public final class ReopeningLedger implements Ledger {
     }
 
     @Override
-    public CompletableFuture<List<Answer>> propose(byte[] items) {
+    public CompletableFuture<List<Answer>> propose(Caller caller, byte[] items) {
         Ledger open = current();
-        return open == null ? CompletableFuture.failedFuture(new NotLeaderException(null)) : open.propose(items);
+        return open == null
+                ? CompletableFuture.failedFuture(new NotLeaderException(null))
+                : open.propose(caller, items);
+    }
+
+    @Override
+    public List<Denial> denials() {
+        Ledger open = current();
+        return open == null ? List.of() : open.denials();
     }
 
     @Override

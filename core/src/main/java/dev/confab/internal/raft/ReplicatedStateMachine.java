@@ -11,6 +11,7 @@ import dev.confab.internal.state.NewerRulesException;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.StateMachine;
+import dev.confab.internal.state.access.MissingRight;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,6 +33,7 @@ public final class ReplicatedStateMachine {
     private final String node;
     private final Host host;
     private final LedgerListener listener;
+    private final DenialTable denials;
     private StateMachine machine = new StateMachine();
     private volatile boolean isPoisoned;
     private volatile State state = State.EMPTY;
@@ -44,12 +46,28 @@ public final class ReplicatedStateMachine {
 
         /** Nothing will be applied any more: the ledger must neither lead nor vote. */
         void onPoisoned();
+
+        /** Only the leader logs denials. Thread-safe. */
+        default boolean isLeader() {
+            return false;
+        }
     }
 
     ReplicatedStateMachine(String node, Host host, LedgerListener listener) {
         this.node = node;
         this.host = host;
         this.listener = listener;
+        this.denials = new DenialTable(node, host::isLeader);
+    }
+
+    /** The state after the last entry that was applied. Thread-safe. */
+    State state() {
+        return state;
+    }
+
+    /** Thread-safe. */
+    DenialTable denials() {
+        return denials;
     }
 
     /** Whether it takes no further part. Thread-safe. */
@@ -83,16 +101,22 @@ public final class ReplicatedStateMachine {
             List<Answer> answers = new ArrayList<>(batch.items().size());
             List<AppliedCommit> steps = new ArrayList<>(batch.items().size());
             List<RejectedRequest> refused = new ArrayList<>(0);
-            for (BatchItem item : batch.items()) {
+            for (int i = 0; i < batch.items().size(); i++) {
                 if (!Rules.areKnown(machine.state().settings().version())) {
                     break; // what follows an upgrade is decided by rules that this voter does not support
                 }
                 Head before = machine.state().head();
-                Applied applied = machine.apply(item, batch.proposed());
+                Applied applied = machine.apply(batch.items().get(i), batch.callerOf(i), batch.proposed());
                 Epoch epoch = machine.state().head().epoch();
                 answers.add(new Answer(applied.decision(), epoch, applied.commit()));
                 if (applied.commit() != null) {
                     steps.add(new AppliedCommit(before, applied.commit(), machine.state()));
+                }
+                if (!applied.missing().isEmpty()) {
+                    denials.add(
+                            applied.missing(),
+                            MissingRight.in(applied.decision()).isPresent(),
+                            batch.proposed());
                 }
                 if (applied.refused() != null) {
                     refused.add(new RejectedRequest(batch.proposed(), applied.refused(), applied.decision()));

@@ -1,5 +1,6 @@
 package dev.confab.internal.state;
 
+import dev.confab.internal.state.access.MissingRight;
 import dev.confab.model.Outcome;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,14 +10,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param commit the commit it made, or null where it made none now; a retry gets the first decision, not the commit again
  * @param refused the request, where it was decided now that it is not carried out: a limit, a rule or a condition forbids it; else null
+ * @param missing the rights that its caller lacked: it was denied for them, or would have been while enforcing
  */
 public record Applied(
         Decision decision,
         @Nullable Commit commit,
-        @Nullable Request refused) {
+        @Nullable Request refused,
+        List<MissingRight> missing) {
 
     Applied(Decision decision, @Nullable Commit commit) {
-        this(decision, commit, null);
+        this(decision, commit, null, List.of());
     }
 
     static Applied of(Decision decision) {
@@ -41,7 +44,11 @@ public record Applied(
     Applied withRefused(Request request) {
 
         boolean isLastWord = !(decision instanceof Decision.Unchecked); // its node looks again and sends it again
-        return isCarriedOut() || !isLastWord ? this : new Applied(decision, commit, request);
+        return isCarriedOut() || !isLastWord ? this : new Applied(decision, commit, request, missing);
+    }
+
+    Applied withMissing(List<MissingRight> rights) {
+        return rights.isEmpty() ? this : new Applied(decision, commit, refused, rights);
     }
 
     static Applied of(Outcome outcome) {

@@ -1,12 +1,14 @@
 package dev.confab.internal.state;
 
 import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.state.access.Caller;
 import dev.confab.model.RequestId;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,25 +28,31 @@ public final class CommandParts {
     private final Map<RequestId, Pending> pending = new LinkedHashMap<>();
     private long bytes;
 
-    /** A command of which {@code chunks} are here; {@code touched} is the log position of the newest. */
-    public record Pending(List<byte[]> chunks, long touched) {
+    /**
+     * A command of which {@code chunks} are here; {@code touched} is the log position of the newest.
+     *
+     * @param caller who sent all of them; null before {@link Rules#GRANTS}
+     */
+    public record Pending(
+            List<byte[]> chunks, long touched, @Nullable Caller caller) {
+
         long bytes() {
             return chunks.stream().mapToLong(chunk -> chunk.length).sum();
         }
     }
 
-    /** Adds a part. Returns whether it fits; a first part begins anew, a repeated one is known. */
-    boolean add(RequestId id, int index, byte[] chunk, long position) {
+    /** Adds a part. Returns whether it fits; a first part begins anew, a repeated one is known, another caller's does not fit. */
+    boolean add(RequestId id, int index, byte[] chunk, long position, @Nullable Caller caller) {
         Pending before = index == 0 ? null : pending.get(id);
         int have = before == null ? 0 : before.chunks().size();
-        if (index > have) {
+        if (index > have || (before != null && !Objects.equals(before.caller(), caller))) {
             return false;
         }
         List<byte[]> chunks =
                 new ArrayList<>(before == null ? List.of() : before.chunks().subList(0, index));
         chunks.add(chunk);
         drop(id);
-        put(id, new Pending(chunks, position));
+        put(id, new Pending(chunks, position, caller));
         dropOldest();
         return pending.containsKey(id);
     }

@@ -1,6 +1,8 @@
 package dev.confab.internal.state;
 
 import dev.confab.internal.schema.Spellings;
+import dev.confab.internal.state.access.AccessCheck;
+import dev.confab.internal.state.access.Caller;
 import dev.confab.model.RequestId;
 import dev.confab.schema.Violations;
 import java.util.List;
@@ -31,7 +33,7 @@ public record DryRunEvaluation(
     /** Rehearses an update, an assignment, or one that was checked. Pure. */
     public static DryRunEvaluation of(State state, Cause cause, Command command) {
         Request request = new Request(NOBODY, state.head().epoch(), state.revision(), cause, command);
-        Evaluation evaluation = new Evaluation(state, request, state.time());
+        Evaluation evaluation = new Evaluation(state, request, cause, state.time());
         Decision decision = evaluation.applied().decision();
         Commit attempt = evaluation.attempt();
         Namespace stillOpen = evaluation.after().namespace(SystemNamespaces.ROLLOUTS);
@@ -40,6 +42,12 @@ public record DryRunEvaluation(
                 .toList();
         return new DryRunEvaluation(
                 state, decision, attempt == null ? List.of() : attempt.changes(), evaluation.attempted(), aborted);
+    }
+
+    /** Returns the same with the denial as its decision, if the voters would deny that caller the command. */
+    public DryRunEvaluation sentBy(Caller caller, Command command) {
+        Decision refusal = AccessCheck.of(before, caller, command).refusal();
+        return refusal == null ? this : with(refusal);
     }
 
     /** Adds what the changes of that command break and voters do not see: other spellings, before {@link Rules#SPELLINGS}. */

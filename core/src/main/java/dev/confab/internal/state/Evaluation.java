@@ -34,12 +34,13 @@ final class Evaluation {
     private @Nullable Commit attempt;
     private @Nullable State attempted;
 
-    Evaluation(State before, Request request, Instant time) {
+    /** Records {@code cause} in the commit; the limits are for the request's own. */
+    Evaluation(State before, Request request, Cause cause, Instant time) {
         this.before = before;
         this.request = request;
         this.time = time;
         this.limits = new LimitChecks(before);
-        this.cause = request.cause();
+        this.cause = cause;
         this.after = before;
     }
 
@@ -61,7 +62,7 @@ final class Evaluation {
     }
 
     Applied applied() {
-        Decision refused = limits.causeTooLong(cause);
+        Decision refused = limits.causeTooLong(request.cause());
         if (refused != null) {
             return Applied.of(refused);
         }
@@ -150,9 +151,11 @@ final class Evaluation {
     }
 
     private Applied changed(ClusterSettings settings) {
-        return settings.equals(before.settings())
-                ? Applied.of(new Outcome.Unchanged(before.revision()))
-                : committed(before.head().epoch(), List.of(), settings);
+        if (settings.equals(before.settings())) {
+            return Applied.of(new Outcome.Unchanged(before.revision()));
+        }
+        boolean beginsGrants = before.settings().version() < Rules.GRANTS && settings.version() >= Rules.GRANTS;
+        return committed(before.head().epoch(), beginsGrants ? PlantedGrants.removals(before) : List.of(), settings);
     }
 
     private Applied update(Command.Update update) {

@@ -10,4 +10,9 @@ import dev.confab.model.RequestId;
  * @param seenRevision the revision its sender had last seen; where the memory of request ids does not reach back that far,
  *     the request is refused, because it may have been applied before
  */
-public record Request(RequestId id, Epoch epoch, long seenRevision, Cause cause, Command command) {}
+public record Request(RequestId id, Epoch epoch, long seenRevision, Cause cause, Command command) {
+
+    Request with(Cause other) {
+        return new Request(id, epoch, seenRevision, other, command);
+    }
+}

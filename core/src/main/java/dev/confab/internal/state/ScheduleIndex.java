@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,13 @@ public final class ScheduleIndex {
             }
         }
         return List.copyOf(pending);
+    }
+
+    /** Returns the scheduled change of that id; empty if there is none that can be read. */
+    public static Optional<Pending> scheduled(State state, String id) {
+        return state.namespace(SystemNamespaces.SCHEDULED)
+                .get(id)
+                .map(value -> new Line(SystemNamespaces.SCHEDULED, id, value, 0).read());
     }
 
     /** How many there are. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,6 +85,11 @@ public final class State {
     /** Returns the names of all namespaces that ever had a key, sorted. */
     public List<String> namespaceNames() {
         return namespaces.sortedKeys();
+    }
+
+    /** Visits all namespaces that ever had a key, in no particular order. */
+    public void forEachNamespace(BiConsumer<String, Namespace> action) {
+        namespaces.forEach(action);
     }
 
     /** Returns the next change of that key; a null value removes it. */

@@ -2,12 +2,16 @@ package dev.confab.internal.state;
 
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.internal.gossip.wire.MalformedException;
+import dev.confab.internal.state.access.AccessCheck;
+import dev.confab.internal.state.access.Authors;
+import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.codec.Canonical;
 import dev.confab.internal.state.codec.RequestCodec;
 import dev.confab.model.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,33 +46,46 @@ public final class StateMachine {
         return state;
     }
 
+    /** Applies the next item of the log as the leader's own. */
+    public Applied apply(BatchItem item, Instant proposed) {
+        return apply(item, Caller.LEADER, proposed);
+    }
+
     /**
      * Applies the next item of the log.
      *
+     * @param stamp who sent it; null if the leader proposed it before it had applied the upgrade to {@link Rules#GRANTS}
      * @param proposed the clock of the leader that put it into the log
      */
-    public Applied apply(BatchItem item, Instant proposed) {
+    public Applied apply(BatchItem item, @Nullable Caller stamp, Instant proposed) {
         position++;
         commandParts.dropAbandoned(position);
+        Caller caller = checksCallers() ? stamp : null;
         if (item instanceof BatchItem.Part part) {
-            return applyPart(part, proposed);
+            return applyPart(part, caller, proposed);
         }
-        return applyRequest(((BatchItem.Whole) item).request(), proposed);
+        return applyRequest(((BatchItem.Whole) item).request(), caller, proposed);
     }
 
-    private Applied applyPart(BatchItem.Part part, Instant proposed) {
+    private boolean checksCallers() {
+        return state.settings().version() >= Rules.GRANTS;
+    }
+
+    private Applied applyPart(BatchItem.Part part, @Nullable Caller caller, Instant proposed) {
         Decision first = requests.recall(part.id());
         if (first != null) {
             return Applied.of(first);
         }
-        if (!commandParts.add(part.id(), part.index(), part.chunk(), position)) {
+        if (!commandParts.add(part.id(), part.index(), part.chunk(), position, caller)) {
             return Applied.of(new Decision.PartsMissing(state.revision()));
         }
         if (part.index() < part.count() - 1) {
             return Applied.of(new Decision.PartStored(state.revision()));
         }
         Request whole = assembled(part);
-        return whole == null ? Applied.of(new Decision.PartsMissing(state.revision())) : applyRequest(whole, proposed);
+        return whole == null
+                ? Applied.of(new Decision.PartsMissing(state.revision()))
+                : applyRequest(whole, caller, proposed);
     }
 
     private @Nullable Request assembled(BatchItem.Part last) {
@@ -80,7 +97,7 @@ public final class StateMachine {
         }
     }
 
-    private Applied applyRequest(Request request, Instant proposed) {
+    private Applied applyRequest(Request request, @Nullable Caller caller, Instant proposed) {
         Decision first = requests.recall(request.id());
         if (first != null) {
             return Applied.of(first);
@@ -88,6 +105,26 @@ public final class StateMachine {
         if (request.command() instanceof Command.Sync) {
             return Applied.of(synced(request.epoch())); // asking twice does no harm: not remembered
         }
+        if (!checksCallers()) {
+            return applyAllowed(request, request.cause(), proposed);
+        }
+        // Senders of every release send a request again after this answer, and then it gets its stamp.
+        return caller == null
+                ? Applied.of(new Decision.PartsMissing(state.revision()))
+                : applyChecked(request, caller, proposed);
+    }
+
+    private Applied applyChecked(Request request, Caller caller, Instant proposed) {
+        AccessCheck check = AccessCheck.of(state, caller, request.command());
+        Cause cause = Authors.proven(state, caller, request.cause());
+        Decision refusal = check.refusal();
+        Applied applied = refusal == null
+                ? applyAllowed(request, cause, proposed)
+                : once(request, cause, () -> Applied.of(refusal));
+        return applied.decision() instanceof Decision.Forgotten ? applied : applied.withMissing(check.missing());
+    }
+
+    private Applied applyAllowed(Request request, Cause cause, Instant proposed) {
         if (request.command() instanceof Command.Recover recover) {
             return recover(request, recover, proposed);
         }
@@ -95,18 +132,23 @@ public final class StateMachine {
             return Applied.of(new Decision.Unfounded(state.revision()));
         }
         if (request.command() instanceof Command.Tick || request.command() instanceof Command.Compact) {
-            return evaluated(request, proposed); // nor does asking this: writers need the memory
+            return evaluated(request, cause, proposed); // asking twice does no harm, and writers need the memory
         }
+        return once(request, cause, () -> evaluated(request, cause, proposed));
+    }
+
+    /** Decides and remembers, unless the request may have been committed before: then not even a denial would be true. */
+    private Applied once(Request request, Cause cause, Supplier<Applied> decide) {
         if (requests.isForgotten(request, state.head().epoch())) {
             return Applied.of(new Decision.Forgotten(state.revision()));
         }
-        Applied applied = evaluated(request, proposed);
+        Applied applied = decide.get();
         requests.remember(request.id(), applied.decision());
-        return applied.withRefused(request);
+        return applied.withRefused(request.with(cause));
     }
 
-    private Applied evaluated(Request request, Instant proposed) {
-        Evaluation evaluation = new Evaluation(state, request, timeAfter(proposed));
+    private Applied evaluated(Request request, Cause cause, Instant proposed) {
+        Evaluation evaluation = new Evaluation(state, request, cause, timeAfter(proposed));
         Applied applied = evaluation.applied().shortened();
         state = evaluation.after();
         return applied;

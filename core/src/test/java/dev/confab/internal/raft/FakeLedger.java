@@ -1,6 +1,8 @@
 package dev.confab.internal.raft;
 
+import dev.confab.access.Denial;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.state.access.Caller;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +40,16 @@ public class FakeLedger implements Ledger {
     @Override
     public CompletableFuture<List<Answer>> propose(byte[] items) {
         return new CompletableFuture<>();
+    }
+
+    @Override
+    public CompletableFuture<List<Answer>> propose(Caller caller, byte[] items) {
+        return propose(items);
+    }
+
+    @Override
+    public List<Denial> denials() {
+        return List.of();
     }
 
     @Override

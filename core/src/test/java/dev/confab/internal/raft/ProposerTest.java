@@ -128,7 +128,7 @@ final class ProposerTest {
         for (int i = 0; i < count; i++) {
             requests[i] = LedgerFixtures.put(Head.EMPTY, "key", "value");
         }
-        return proposer.propose(LedgerFixtures.batch(requests));
+        return proposer.propose(Proposer.NO_STAMP, LedgerFixtures.batch(requests));
     }
 
     private CompletableFuture<Void> append(byte[] entry) {

@@ -107,14 +107,14 @@ class CommandPartsTest {
         byte[] chunk = new byte[64 * 1024 * 1024];
         RequestId first = new RequestId(1, 1);
         RequestId second = new RequestId(1, 2);
-        commandParts.add(first, 0, chunk, 1);
-        commandParts.add(second, 0, chunk, 2);
-        commandParts.add(second, 1, chunk, 3);
-        commandParts.add(second, 2, chunk, 4);
+        commandParts.add(first, 0, chunk, 1, null);
+        commandParts.add(second, 0, chunk, 2, null);
+        commandParts.add(second, 1, chunk, 3, null);
+        commandParts.add(second, 2, chunk, 4, null);
 
         // when
         int atTheBound = commandParts.size();
-        boolean isStored = commandParts.add(second, 3, new byte[1], 5);
+        boolean isStored = commandParts.add(second, 3, new byte[1], 5, null);
 
         // then
         assertThat(atTheBound).isEqualTo(2);

@@ -11,6 +11,9 @@ import java.util.stream.Stream;
  */
 public record Caller(Role role, String principal, List<String> groups) {
 
+    /** How many bytes a caller may have in the log. A batch leaves 1 KiB of room. */
+    public static final int BYTES_MAX = 1_000;
+
     /** The leader itself, for the commands that it proposes of its own accord. */
     public static final Caller LEADER = new Caller(Role.LEADER, "", List.of());
 
@@ -24,11 +27,18 @@ public record Caller(Role role, String principal, List<String> groups) {
         /** It has a voter's certificate and sent no token, so it administers everything. */
         VOTER,
         /** It may also propose the leader's commands. */
-        LEADER
+        LEADER,
+        /** Nothing at all: it had more than {@link #BYTES_MAX} bytes, so the log has only the beginning of its principal. */
+        TOO_LARGE
     }
 
     public Caller {
         groups = List.copyOf(groups);
+    }
+
+    /** Whether it is a node's certificate, and not a token. */
+    public boolean isCertificate() {
+        return principal.startsWith("cert:");
     }
 
     /** The principal and its groups. */

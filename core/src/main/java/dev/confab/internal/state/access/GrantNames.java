@@ -7,9 +7,12 @@ import java.util.regex.Pattern;
 
 /**
  * What may be the principal and the namespace of a grant. A grant that could never match, or would match other names than it seems to, is
- * refused. Voters decide by this, so it changes only with the version of the rules. Pure.
+ * refused. Voters decide by this, so what it accepts changes only with the version of the rules. Pure.
  */
 public final class GrantNames {
+
+    /** How many segments the namespace of a grant may have. It bounds the lookups for one check. */
+    static final int SEGMENTS_MAX = 16;
 
     private static final Pattern KIND = Pattern.compile("cert|(user|group)(@[a-z0-9-]{1,32})?");
 
@@ -46,7 +49,12 @@ public final class GrantNames {
             throw new IllegalArgumentException("a grant must not be for " + quoted(namespace)
                     + ", which Confab keeps for itself; the grant for a namespace covers its schema and labels");
         }
-        for (String segment : namespace.split("/", -1)) {
+        String[] segments = namespace.split("/", SEGMENTS_MAX + 1);
+        if (segments.length > SEGMENTS_MAX) {
+            throw new IllegalArgumentException("the namespace of a grant must have at most " + SEGMENTS_MAX
+                    + " segments, " + quoted(namespace) + " has more; grant one above it");
+        }
+        for (String segment : segments) {
             if (segment.isEmpty() || segment.contains("*") || !segment.equals(segment.strip())) {
                 throw new IllegalArgumentException(
                         "the namespace of a grant must have no wildcard, no empty segment and"

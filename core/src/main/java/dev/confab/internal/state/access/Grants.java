@@ -13,6 +13,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The grants and the mode of one state, and the commands that change them. A view: making one costs nothing. Before {@link Rules#GRANTS}
@@ -21,7 +25,7 @@ import java.util.Optional;
 public final class Grants {
 
     /** The only key of {@link SystemNamespaces#ACCESS_MODE}; absent for {@link AccessMode#OFF}. */
-    static final String MODE = "mode";
+    private static final String MODE = "mode";
 
     private final State state;
 
@@ -55,6 +59,23 @@ public final class Grants {
     /** Whether a grant for {@code granted} covers that namespace. */
     public static boolean covers(String granted, String namespace) {
         return scopesOf(namespace).contains(granted);
+    }
+
+    /** Whether that reserved namespace holds grants or the mode. */
+    public static boolean isStoredIn(String namespace) {
+        return SystemNamespaces.isAccess(namespace) || namespace.equals(SystemNamespaces.ACCESS_MODE);
+    }
+
+    /** Returns what is wrong with a put of a grant or the mode; null if {@link #grant} or {@link #setMode} could have made it. */
+    static @Nullable String problemOf(Operation.Put put) {
+        try {
+            Command made = SystemNamespaces.isAccess(put.namespace())
+                    ? grant(new Grant(put.key(), SystemNamespaces.subject(put.namespace()), Right.valueOf(put.value())))
+                    : setMode(AccessMode.valueOf(put.value()));
+            return made.equals(update(put)) ? null : "it is no mode";
+        } catch (IllegalArgumentException e) {
+            return "its principal, namespace or value is malformed"; // no message of the JDK: voters must answer alike
+        }
     }
 
     public AccessMode mode() {
@@ -91,10 +112,30 @@ public final class Grants {
 
     /** Whether the caller has that right by its role or by a grant, whatever the mode. */
     public boolean allows(Caller caller, String namespace, Right right) {
-        return caller.role() != Caller.Role.MEMBER
+        return caller.role() == Caller.Role.VOTER
+                || caller.role() == Caller.Role.LEADER
                 || best(caller.principals(), namespace)
                         .filter(grant -> grant.right().includes(right))
                         .isPresent();
+    }
+
+    /** Returns the caller with those of its groups that have a grant, sorted. Goes through all namespaces if it has groups. */
+    public Caller withoutIdleGroups(Caller caller) {
+        if (caller.groups().isEmpty()) {
+            return caller;
+        }
+        Set<String> groups = Set.copyOf(caller.groups());
+        SortedSet<String> granted = new TreeSet<>();
+        state.forEachNamespace((name, namespace) -> {
+            if (SystemNamespaces.isAccess(name)) {
+                namespace.forEach((principal, right) -> {
+                    if (groups.contains(principal)) {
+                        granted.add(principal);
+                    }
+                });
+            }
+        });
+        return new Caller(caller.role(), caller.principal(), List.copyOf(granted));
     }
 
     private List<Grant> grantsFor(List<String> scopes) {
@@ -111,7 +152,9 @@ public final class Grants {
     private static List<String> scopesOf(String namespace) {
         List<String> scopes = new ArrayList<>(List.of(Grant.EVERYTHING));
         if (!namespace.startsWith(Grant.EVERYTHING)) {
-            for (int slash = namespace.indexOf('/'); slash >= 0; slash = namespace.indexOf('/', slash + 1)) {
+            for (int slash = namespace.indexOf('/');
+                    slash >= 0 && scopes.size() <= GrantNames.SEGMENTS_MAX;
+                    slash = namespace.indexOf('/', slash + 1)) {
                 scopes.add(namespace.substring(0, slash));
             }
             scopes.add(namespace);

@@ -21,6 +21,11 @@ public record MissingRight(String principal, String namespace, Right right) {
 
     private static final String DENIED = "denied";
 
+    /** The namespace is cut as in a violation: a denied one has not met the limits yet, and is kept in memory. */
+    public MissingRight {
+        namespace = new Violation(namespace, "", "", "", "").namespace();
+    }
+
     /** For what needs {@link Right#ADMIN} on everything. */
     public static MissingRight toAdminister(Caller caller) {
         return new MissingRight(caller.principal(), Grant.EVERYTHING, Right.ADMIN);

@@ -11,6 +11,7 @@ import dev.confab.internal.state.NewerRulesException;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.StateMachine;
+import dev.confab.internal.state.access.Caller;
 import dev.confab.model.RequestId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -56,6 +57,10 @@ public final class StateMachineCodec {
             RequestCodec.writeId(writer, id);
             writer.writeVarLong(pending.touched()).writeCount(pending.chunks().size());
             pending.chunks().forEach(writer::writeBytes);
+            if (rules >= Rules.GRANTS) {
+                Caller caller = pending.caller();
+                writer.writeBoolean(caller != null).writeRaw(caller == null ? new byte[0] : CallerCodec.encode(caller));
+            }
         });
         writer.flush();
     }
@@ -90,7 +95,7 @@ public final class StateMachineCodec {
         if (!Rules.areKnown(rules)) {
             return new StateMachine(state, new DecidedRequests(), new CommandParts(), position);
         }
-        StateMachine machine = new StateMachine(state, readRequests(reader), readParts(reader), position);
+        StateMachine machine = new StateMachine(state, readRequests(reader), readParts(reader, rules), position);
         reader.expectEnd();
         return machine;
     }
@@ -139,14 +144,15 @@ public final class StateMachineCodec {
         return requests;
     }
 
-    private static CommandParts readParts(WireReader reader) {
+    private static CommandParts readParts(WireReader reader, int rules) {
         CommandParts commandParts = new CommandParts();
         int count = reader.readCount(CommandParts.PENDING_MAX);
         for (int i = 0; i < count; i++) {
             RequestId id = RequestCodec.readId(reader);
             long touched = reader.readVarLong();
             List<byte[]> chunks = reader.readList(BatchItem.Part.COUNT_MAX, () -> reader.readBytes(BYTES_MAX));
-            commandParts.put(id, new CommandParts.Pending(chunks, touched));
+            Caller caller = rules >= Rules.GRANTS && reader.readBoolean() ? CallerCodec.read(reader) : null;
+            commandParts.put(id, new CommandParts.Pending(chunks, touched, caller));
         }
         return commandParts;
     }

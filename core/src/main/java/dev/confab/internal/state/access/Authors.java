@@ -1,0 +1,40 @@
+package dev.confab.internal.state.access;
+
+import dev.confab.access.AccessMode;
+import dev.confab.internal.state.Cause;
+import dev.confab.internal.state.State;
+
+/**
+ * Puts the proven principal into the author while grants are enforced: {@code user:alice}, or {@code alice (via cert:orders)}. These texts
+ * are part of commits, so they change only with the cluster's rules. Pure.
+ */
+public final class Authors {
+
+    private static final String VIA = " (via ";
+
+    private Authors() {}
+
+    /** Returns the cause as it is recorded. Its author may be longer than the limit, which is for what the application says. */
+    public static Cause proven(State state, Caller caller, Cause cause) {
+        if (caller.role() == Caller.Role.LEADER || Grants.of(state).mode() != AccessMode.ENFORCING) {
+            return cause;
+        }
+        String principal = caller.principal().isEmpty() ? "no certificate" : escaped(caller.principal());
+        boolean isToken = !caller.principal().isEmpty() && !caller.isCertificate();
+        String author = isToken && cause.author().equals(cause.node())
+                ? principal
+                : cause.author().replace("(via", "[via") + VIA + principal + ")";
+        return new Cause(author, cause.node(), cause.reason());
+    }
+
+    /** Returns the index at which the proven part of an author begins; its length if it has none. */
+    public static int provenFrom(String author) {
+        int via = author.lastIndexOf(VIA);
+        return via < 0 || author.length() - via > VIA.length() + 2 * Caller.BYTES_MAX ? author.length() : via;
+    }
+
+    /** The subject of a token may be any text, also one that ends like another's author. */
+    private static String escaped(String principal) {
+        return principal.replace("\\", "\\\\").replace("(", "\\(").replace(")", "\\)");
+    }
+}

@@ -1,0 +1,36 @@
+package dev.confab.internal.state.codec;
+
+import dev.confab.internal.gossip.wire.WireReader;
+import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.state.NameRules;
+import dev.confab.internal.state.access.Caller;
+import java.util.List;
+
+/** The bytes of a caller, in the log and in snapshots. No message of a peer has them. */
+public final class CallerCodec {
+
+    /** A role is written as its index here. */
+    private static final List<Caller.Role> ROLES =
+            List.of(Caller.Role.MEMBER, Caller.Role.VOTER, Caller.Role.LEADER, Caller.Role.TOO_LARGE);
+
+    private CallerCodec() {}
+
+    /** Returns at most {@link Caller#BYTES_MAX} bytes: a larger caller becomes a {@link Caller.Role#TOO_LARGE} one. */
+    public static byte[] encode(Caller caller) {
+        WireWriter writer = WireWriter.create();
+        writer.writeCount(ROLES.indexOf(caller.role())).writeString(caller.principal());
+        writer.writeCount(caller.groups().size());
+        caller.groups().forEach(writer::writeString);
+        byte[] bytes = writer.toBytes();
+        return bytes.length <= Caller.BYTES_MAX
+                ? bytes
+                : encode(new Caller(Caller.Role.TOO_LARGE, NameRules.abbreviated(caller.principal()), List.of()));
+    }
+
+    public static Caller read(WireReader reader) {
+        return new Caller(
+                ROLES.get(reader.readCount(ROLES.size() - 1)),
+                reader.readString(Caller.BYTES_MAX),
+                reader.readList(Caller.BYTES_MAX, () -> reader.readString(Caller.BYTES_MAX)));
+    }
+}
