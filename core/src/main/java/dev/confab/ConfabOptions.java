@@ -9,6 +9,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.history.HistoryOptions;
 import dev.confab.internal.gossip.membership.NodeMetadata;
 import dev.confab.internal.gossip.membership.Seed;
+import dev.confab.internal.gossip.transport.TlsAccess;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.TransportSecurity;
 import dev.confab.internal.replica.Bundle;
@@ -242,7 +243,7 @@ public final class ConfabOptions {
 
         /**
          * Accepts the tokens of this identity provider; the same on all voters, and of no use on other nodes. Call it once for each issuer.
-         * Needs {@link #tls} with the voters' certificates named, and {@code com.nimbusds:nimbus-jose-jwt}. Default: no tokens.
+         * Needs {@link Tls#voters} and {@code com.nimbusds:nimbus-jose-jwt}. Default: no tokens.
          *
          * @throws IllegalArgumentException if an earlier issuer has the same {@code iss} or the same name, or if both have no name
          */
@@ -409,6 +410,7 @@ public final class ConfabOptions {
         public ConfabOptions build() {
             requirePurpose();
             requireMemory();
+            requireVotersForTokens();
             NodeOptions options = new NodeOptions(
                     cluster,
                     node,
@@ -452,6 +454,14 @@ public final class ConfabOptions {
             if (isVoter && seeds.size() > 1 && dataDirectory == null) {
                 throw new IllegalArgumentException("node " + node + " is one of the seeds " + seeds
                         + ", so it votes and must remember what it agreed to; give it a dataDirectory(...)");
+            }
+        }
+
+        private void requireVotersForTokens() {
+            if (!tokenIssuers.isEmpty()
+                    && (tls == null || !TlsAccess.TLS.get().voters(tls).isSet())) {
+                throw new IllegalArgumentException(
+                        "tokens(...) needs tls(...) with voters(...), the names of the voters' certificates; without them any member could pose as the leader and collect tokens");
             }
         }
 

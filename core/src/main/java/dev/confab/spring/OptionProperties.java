@@ -44,6 +44,7 @@ final class OptionProperties {
     private final Set<ConfigurationPropertyName> read = new HashSet<>();
     private final ConfabOptions.Builder options = ConfabOptions.builder();
     private final Identity identity;
+    private @Nullable Tls tls;
 
     /** @throws IllegalArgumentException if a value is not one that the option takes; the message names the property */
     OptionProperties(Binder binder, String application) {
@@ -92,20 +93,55 @@ final class OptionProperties {
     }
 
     private void setSecurity() {
-        set(
-                "tls.certificate",
-                TEXT,
-                file -> options.tls(Tls.pem(Path.of(file), path("tls.key"), path("tls.authority"))));
+        set("tls.certificate", TEXT, file -> tls = Tls.pem(Path.of(file), path("tls.key"), path("tls.authority")));
         set(
                 "tls.key-store",
                 TEXT,
-                file -> options.tls(Tls.pkcs12(
+                file -> tls = Tls.pkcs12(
                         Path.of(file),
                         password("tls.key-store-password"),
                         path("tls.trust-store"),
-                        password("tls.trust-store-password"))));
+                        password("tls.trust-store-password")));
+        set("tls.voters", Bindable.listOf(String.class), this::setVoterCertificates);
+        if (tls != null) {
+            options.tls(tls);
+        }
+        setTokens();
         set("secret-file", TEXT, file -> options.secret(ClusterSecret.fromFile(Path.of(file))));
         setFlag("insecure", options::insecure);
+    }
+
+    private void setVoterCertificates(List<String> names) {
+        if (tls == null) {
+            throw new IllegalArgumentException(
+                    PREFIX + "tls.certificate or " + PREFIX + "tls.key-store must be set too");
+        }
+        tls = tls.voters(names.toArray(String[]::new));
+    }
+
+    /** Bound as a list, so that a profile's issuers replace the others instead of merging with them. */
+    private void setTokens() {
+        IssuerProperties one =
+                binder.bind(PREFIX + "tokens", IssuerProperties.class).orElse(IssuerProperties.NONE);
+        List<IssuerProperties> several = binder.bind(PREFIX + "tokens", Bindable.listOf(IssuerProperties.class))
+                .orElse(List.of());
+        if (!one.equals(IssuerProperties.NONE)) {
+            if (!several.isEmpty()) {
+                throw new IllegalArgumentException(PREFIX
+                        + "tokens must be one issuer or a list of issuers, was both; move the one into the list");
+            }
+            addIssuer("tokens", one);
+        } else if (several.isEmpty() && binder.bind(PREFIX + "tokens", TEXT).isBound()) {
+            read.add(ConfigurationPropertyName.of(PREFIX + "tokens"));
+        }
+        for (int i = 0; i < several.size(); i++) {
+            addIssuer("tokens[" + i + "]", several.get(i));
+        }
+    }
+
+    private void addIssuer(String name, IssuerProperties issuer) {
+        IssuerProperties.NAMES.forEach(part -> read.add(ConfigurationPropertyName.of(PREFIX + name + "." + part)));
+        apply(name, () -> options.tokens(issuer.toIssuer()));
     }
 
     private void setDisk() {
@@ -168,13 +204,15 @@ final class OptionProperties {
     }
 
     private <T> void set(String name, Bindable<T> type, Consumer<T> option) {
-        bind(name, type).ifBound(value -> {
-            try {
-                option.accept(value);
-            } catch (IllegalArgumentException | UncheckedIOException e) {
-                throw new IllegalArgumentException(PREFIX + name + " is not usable: " + e.getMessage(), e);
-            }
-        });
+        bind(name, type).ifBound(value -> apply(name, () -> option.accept(value)));
+    }
+
+    private static void apply(String name, Runnable option) {
+        try {
+            option.run();
+        } catch (IllegalArgumentException | UncheckedIOException e) {
+            throw new IllegalArgumentException(PREFIX + name + " is not usable: " + e.getMessage(), e);
+        }
     }
 
     private Path path(String name) {

@@ -67,7 +67,10 @@ final class Claims {
     Caller caller(TokenIssuer issuer) {
         if (!(claims.get("sub") instanceof String subject) || !isName(subject)) {
             throw mismatch(
-                    "subject", "sub", "a string of 1 to " + NAME_BYTES_MAX + " bytes without control characters");
+                    "subject",
+                    "sub",
+                    "a string of 1 to " + NAME_BYTES_MAX
+                            + " bytes without control characters and without blanks around it");
         }
         String scope = issuer.name().map(name -> "@" + name + ":").orElse(":");
         List<String> groups = asList(find(claims, issuer.groupsClaim())).stream()
@@ -80,7 +83,8 @@ final class Claims {
 
     /** Half a surrogate pair would be stored as {@code ?}, and so as somebody else. */
     private static boolean isName(String name) {
-        return !name.isBlank()
+        return !name.isEmpty()
+                && name.equals(name.strip())
                 && name.chars().allMatch(Escapes::isVisible)
                 && UTF_8.newEncoder().canEncode(name)
                 && name.getBytes(UTF_8).length <= NAME_BYTES_MAX;

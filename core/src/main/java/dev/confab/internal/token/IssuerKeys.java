@@ -14,6 +14,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,9 @@ final class IssuerKeys {
     /** The pause between reads. A token with an unknown key waits for the next one, since the key may be seconds old. */
     static final Duration READ_PAUSE = Duration.ofSeconds(1);
 
+    /** How long tokens wait for a read: less than the default deadline of a write. A later answer still serves later tokens. */
+    static final Duration WAIT_MAX = Duration.ofSeconds(3);
+
     /** How many tokens may wait for a read. */
     static final int WAITING_MAX = 256;
 
@@ -46,13 +50,16 @@ final class IssuerKeys {
     private final LongSupplier nanoTime;
     private final Semaphore waiting = new Semaphore(WAITING_MAX);
 
-    /** Has a thread that reads and one that ends a read which takes too long. */
-    private final ScheduledThreadPoolExecutor executor;
+    private final ScheduledThreadPoolExecutor reader;
 
-    private volatile State state;
+    /** Ends the wait for a read on time, even if the reader hangs in DNS or on a mount. */
+    private final ScheduledThreadPoolExecutor timer;
+
+    private final AtomicReference<State> state;
 
     // Guarded by this.
     private @Nullable CompletableFuture<State> nextRead;
+    private Future<?> nextTimeout = CompletableFuture.completedFuture(null);
     private long pauseEndNanos;
 
     /** The keys of the last read that succeeded, and the problem of the last read, if it had one. */
@@ -61,16 +68,21 @@ final class IssuerKeys {
 
     IssuerKeys(TokenIssuer issuer, ThreadFactory threads, LongSupplier nanoTime) {
         this.issuer = issuer;
-        this.source = new KeySource(issuer);
+        this.source = new KeySource(issuer, nanoTime);
         this.refreshAfter = KeySource.isFile(issuer) ? REFRESH_FILE : REFRESH_ADDRESS;
         this.nanoTime = nanoTime;
         this.pauseEndNanos = nanoTime.getAsLong();
-        this.state = new State(readFiles(), pauseEndNanos, null);
-        this.executor = new ScheduledThreadPoolExecutor(2, threads);
+        this.state = new AtomicReference<>(new State(readFiles(), pauseEndNanos, null));
+        this.reader = executor(threads);
+        this.timer = executor(threads);
+    }
+
+    private static ScheduledThreadPoolExecutor executor(ThreadFactory threads) {
+        ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, threads);
         executor.setKeepAliveTime(TokenVerifier.IDLE_MAX.toNanos(), NANOSECONDS);
         executor.allowCoreThreadTimeOut(true);
         executor.setRemoveOnCancelPolicy(true);
-        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        return executor;
     }
 
     private KeySet readFiles() {
@@ -95,8 +107,8 @@ final class IssuerKeys {
 
     /** Whether a cached result that rests on this key still counts. Starts a refresh that is due, and does not wait for it. */
     boolean holds(KeySet.Key key) {
-        State known = state;
-        if (isOlder(known, refreshAfter)) {
+        State known = state.get();
+        if (isOlder(known, refreshAfter) || known.problem() != null) {
             var unused = read();
         }
         return usable(known).keys().contains(key);
@@ -107,7 +119,7 @@ final class IssuerKeys {
      * one failed: then each token would wait for a provider that is down.
      */
     CompletableFuture<KeySet.Key> signerOf(SignedToken token) {
-        State known = state;
+        State known = state.get();
         if (!isOlder(known, refreshAfter) || known.problem() != null) {
             Optional<KeySet.Key> signer = known.keys().signerOf(token).filter(this::holds);
             if (signer.isPresent()) {
@@ -132,7 +144,7 @@ final class IssuerKeys {
     }
 
     Optional<String> problem() {
-        return Optional.ofNullable(state.problem());
+        return Optional.ofNullable(state.get().problem());
     }
 
     private KeySet usable(State known) {
@@ -145,57 +157,67 @@ final class IssuerKeys {
 
     /** Returns the state after the read that is under way, or else after a new one. Never fails. */
     private synchronized CompletableFuture<State> read() {
-        if (executor.isShutdown()) {
+        if (reader.isShutdown()) {
             return CompletableFuture.completedFuture(closed());
         }
-        if (nextRead == null) {
-            CompletableFuture<State> read = new CompletableFuture<>();
-            var unused = executor.schedule(() -> run(read), pauseEndNanos - nanoTime.getAsLong(), NANOSECONDS);
-            nextRead = read;
+        if (nextRead != null) {
+            return nextRead;
         }
-        return nextRead;
+        CompletableFuture<State> read = new CompletableFuture<>();
+        long delayNanos = Math.max(0, pauseEndNanos - nanoTime.getAsLong());
+        Future<?> task = reader.schedule(
+                () -> {
+                    readNow();
+                    finish(read);
+                },
+                delayNanos,
+                NANOSECONDS);
+        nextTimeout = timer.schedule(
+                () -> {
+                    task.cancel(false); // it may still be queued behind an earlier read
+                    fail("no complete answer within " + WAIT_MAX.toSeconds() + " s");
+                    finish(read);
+                },
+                delayNanos + WAIT_MAX.toNanos(),
+                NANOSECONDS);
+        nextRead = read;
+        return read;
     }
 
-    private void run(CompletableFuture<State> read) {
-        Future<?> timeout = executor.schedule(
-                () -> {
-                    finish(read, failed("no complete answer within " + KeySource.TIMEOUT.toSeconds() + " s"));
-                    source.abort();
-                },
-                KeySource.TIMEOUT.toNanos(),
-                NANOSECONDS);
+    private void readNow() {
         try {
             KeySet keys = source.read();
-            String problem = keys.problem();
-            finish(read, new State(keys, nanoTime.getAsLong(), problem == null ? null : describe(problem)));
+            String reason = keys.problem();
+            String problem = reason == null ? null : describe(reason);
+            report(state.getAndSet(new State(keys, nanoTime.getAsLong(), problem)), problem);
         } catch (IOException | RuntimeException e) {
-            finish(read, failed(reason(e)));
+            fail(reason(e));
         }
-        timeout.cancel(false);
     }
 
-    private void finish(CompletableFuture<State> read, State after) {
-        State before;
+    private void fail(String reason) {
+        String problem = describe(reason);
+        report(state.getAndUpdate(known -> new State(known.keys(), known.readNanos(), problem)), problem);
+    }
+
+    private void report(State before, @Nullable String problem) {
+        if (problem != null && before.problem() == null && !reader.isShutdown()) {
+            LOG.warn("{}", problem);
+        } else if (problem == null && before.problem() != null) {
+            LOG.info("the keys of the token issuer {} can be read again", issuer);
+        }
+    }
+
+    private void finish(CompletableFuture<State> read) {
         synchronized (this) {
             if (!read.equals(nextRead)) {
                 return; // timed out or closed
             }
-            before = state;
-            state = after;
             nextRead = null;
+            nextTimeout.cancel(false);
             pauseEndNanos = nanoTime.getAsLong() + READ_PAUSE.toNanos();
         }
-        if (after.problem() != null && before.problem() == null) {
-            LOG.warn("{}", after.problem());
-        } else if (after.problem() == null && before.problem() != null) {
-            LOG.info("the keys of the token issuer {} can be read again", issuer);
-        }
-        read.complete(after);
-    }
-
-    private State failed(String reason) {
-        State known = state;
-        return new State(known.keys(), known.readNanos(), describe(reason));
+        read.complete(state.get());
     }
 
     private State closed() {
@@ -216,10 +238,8 @@ final class IssuerKeys {
         synchronized (this) {
             read = nextRead;
             nextRead = null;
-            if (read != null) {
-                executor.execute(source::abort);
-            }
-            executor.shutdown();
+            reader.shutdownNow();
+            timer.shutdownNow();
         }
         if (read != null) {
             read.complete(closed());

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.security.PublicKey;
 import java.text.ParseException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,21 +35,25 @@ record KeySet(List<Key> keys, List<Skipped> skipped) {
     static KeySet parse(String json) throws IOException {
         List<Key> keys = new ArrayList<>();
         List<Skipped> skipped = new ArrayList<>();
-        for (Map<String, Object> member : members(json)) {
-            try {
-                keys.add(key(JWK.parse(member)));
-            } catch (ParseException | JOSEException | RuntimeException e) {
-                skipped.add(new Skipped(member == null ? null : member.get("kid"), String.valueOf(e.getMessage())));
+        for (Object member : members(json)) {
+            if (member instanceof Map<?, ?> fields) {
+                Map<String, Object> named = new HashMap<>();
+                fields.forEach((name, value) -> named.put(String.valueOf(name), value));
+                try {
+                    keys.add(key(JWK.parse(named)));
+                } catch (ParseException | JOSEException | RuntimeException e) {
+                    skipped.add(new Skipped(named.get("kid"), String.valueOf(e.getMessage())));
+                }
             }
         }
         return new KeySet(List.copyOf(keys), List.copyOf(skipped));
     }
 
-    private static Map<String, Object>[] members(String json) throws IOException {
+    private static List<Object> members(String json) throws IOException {
         String expected = "expected a JWKS, {\"keys\": [...]}, found ";
         try {
             Map<String, Object> set = JSONObjectUtils.parse(json);
-            Map<String, Object>[] members = JSONObjectUtils.getJSONObjectArray(set, "keys");
+            List<Object> members = JSONObjectUtils.getJSONArray(set, "keys");
             if (members != null) {
                 return members;
             }

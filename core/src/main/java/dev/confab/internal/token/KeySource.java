@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.confab.access.TokenIssuer;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -14,47 +15,40 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the key set of an issuer from its file or its address. Thread-safe. */
 final class KeySource {
 
     static final int BYTES_MAX = 1024 * 1024;
 
-    /** How long one read may take in all; less than the default deadline of a write, so that the writer learns the reason. */
-    static final Duration TIMEOUT = Duration.ofSeconds(3);
+    /** How long a server may be silent, and how long it may take for the body. */
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final TokenIssuer issuer;
-    private volatile @Nullable HttpsURLConnection current;
+    private final LongSupplier nanoTime;
 
-    KeySource(TokenIssuer issuer) {
+    KeySource(TokenIssuer issuer, LongSupplier nanoTime) {
         this.issuer = issuer;
+        this.nanoTime = nanoTime;
     }
 
     static boolean isFile(TokenIssuer issuer) {
         return !"https".equalsIgnoreCase(issuer.keys().getScheme());
     }
 
-    /** Blocks. A server that keeps sending is stopped only by {@link #abort}. */
+    /** Blocks. */
     KeySet read() throws IOException {
         if (!isFile(issuer)) {
             return fetch();
         }
         try (InputStream in = open(Path.of(issuer.keys()))) {
             return parse(in);
-        }
-    }
-
-    /** Ends a fetch on another thread; may block for {@link #TIMEOUT}. */
-    void abort() {
-        HttpsURLConnection connection = current;
-        if (connection != null) {
-            connection.disconnect();
         }
     }
 
@@ -68,7 +62,6 @@ final class KeySource {
         connection.setUseCaches(false);
         connection.setRequestProperty("Accept", "application/jwk-set+json, application/json");
         connection.setRequestProperty("Connection", "close");
-        current = connection;
         try {
             int status = connection.getResponseCode();
             if (status != HttpsURLConnection.HTTP_OK) {
@@ -83,7 +76,6 @@ final class KeySource {
                             + e.getMessage(),
                     e);
         } finally {
-            current = null;
             connection.disconnect();
         }
     }
@@ -120,14 +112,27 @@ final class KeySource {
         return Files.newInputStream(file);
     }
 
-    private static KeySet parse(InputStream in) throws IOException {
-        byte[] bytes = in.readNBytes(BYTES_MAX + 1);
-        if (bytes.length > BYTES_MAX) {
-            throw new IOException("expected at most " + BYTES_MAX + " bytes, found more");
-        }
+    private KeySet parse(InputStream in) throws IOException {
+        byte[] bytes = readAll(in);
         // Windows PowerShell redirects output as UTF-16, with a byte order mark.
         boolean isUtf16 = bytes.length > 0 && (bytes[0] == (byte) 0xff || bytes[0] == (byte) 0xfe);
         return KeySet.parse(new String(bytes, isUtf16 ? UTF_16 : UTF_8));
+    }
+
+    private byte[] readAll(InputStream in) throws IOException {
+        long beginNanos = nanoTime.getAsLong();
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        byte[] buffer = new byte[8192];
+        for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+            all.write(buffer, 0, count);
+            if (all.size() > BYTES_MAX) {
+                throw new IOException("expected at most " + BYTES_MAX + " bytes, found more");
+            }
+            if (!isFile(issuer) && nanoTime.getAsLong() - beginNanos > TIMEOUT.toNanos()) {
+                throw new IOException("the answer did not end within " + TIMEOUT.toSeconds() + " s");
+            }
+        }
+        return all.toByteArray();
     }
 
     @Override

@@ -7,9 +7,9 @@ import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import com.nimbusds.jose.util.Base64URL;
 import dev.confab.access.InvalidTokenException;
-import java.text.ParseException;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -40,10 +40,16 @@ final class SignedToken {
                             + (parts == 3 ? "a part is empty or has other characters" : "has " + parts)
                             + "; opaque and encrypted tokens cannot be verified");
         }
+        // The header first: an unsigned token is best explained by its algorithm.
+        checkHeader(parsed(() -> Header.parse(new Base64URL(text.substring(0, text.indexOf('.'))))));
+        return new SignedToken(parsed(() -> JWSObject.parse(text)));
+    }
+
+    /** Nimbus throws unchecked exceptions too, and its messages may quote the token. */
+    private static <T> T parsed(Callable<T> parser) {
         try {
-            checkHeader(Header.parse(new Base64URL(text.substring(0, text.indexOf('.')))));
-            return new SignedToken(JWSObject.parse(text));
-        } catch (ParseException e) { // its message may quote the token
+            return parser.call();
+        } catch (Exception e) {
             throw new InvalidTokenException(
                     "the token must be a signed JWT, but its header is malformed or its signature is missing");
         }

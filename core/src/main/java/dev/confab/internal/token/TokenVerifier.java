@@ -12,9 +12,9 @@ import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.text.Escapes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,7 @@ public final class TokenVerifier implements AutoCloseable {
     /** By the claim {@code iss}. */
     private final Map<String, IssuerKeys> issuers = new TreeMap<>();
 
-    private final Clock clock;
+    private final InstantSource clock;
     private final ThreadPoolExecutor executor;
 
     /** By the hash of the token. */
@@ -69,10 +69,10 @@ public final class TokenVerifier implements AutoCloseable {
      * @throws IllegalStateException if a file is unusable, or if there are issuers and Nimbus is missing
      */
     public TokenVerifier(PeerId node, List<TokenIssuer> issuers) {
-        this(node, issuers, Clock.systemUTC(), System::nanoTime);
+        this(node, issuers, InstantSource.system(), System::nanoTime);
     }
 
-    TokenVerifier(PeerId node, List<TokenIssuer> issuers, Clock clock, LongSupplier nanoTime) {
+    TokenVerifier(PeerId node, List<TokenIssuer> issuers, InstantSource clock, LongSupplier nanoTime) {
         ThreadFactory threads =
                 DetachedThreads.factory(task -> new Thread(null, task, "confab-" + node + "-tokens", 0, false));
         this.clock = clock;
