@@ -1,61 +1,67 @@
 package dev.confab;
 
-import dev.confab.internal.node.Node;
-import dev.confab.internal.state.Cause;
+import dev.confab.access.Credential;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.state.Command;
+import dev.confab.internal.state.NameRules;
+import dev.confab.internal.voters.VoterAdmin;
+import dev.confab.model.Limit;
 import dev.confab.model.Outcome;
 import dev.confab.model.Pending;
-import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Somebody on whose behalf a node writes: its commits name them, and beside them the node. Nobody checks that it is them: the
- * application says so. Immutable.
+ * Somebody on whose behalf a node writes: its commits name them, and beside them the node. A name is not checked: the application says so.
+ * A {@link Credential} is verified by the leader, and then only the grants of its user and groups count. Immutable.
  */
 public final class Author {
 
-    private final Node node;
-    private final String name;
-    private final Duration writeDeadline;
+    private final WriteContext context;
 
-    Author(Node node, String name, Duration writeDeadline) {
-        this.node = node;
-        this.name = new Cause(name, Writes.author(node), "").author();
-        this.writeDeadline = writeDeadline;
+    Author(WriteContext context) {
+        this.context = context;
     }
 
-    /** As it stands in commits. */
+    /** As it was given; by default the node's name. While grants are {@linkplain Access#enforce enforced}, commits add who was proven. */
     public String name() {
-        return name;
+        return context.author();
+    }
+
+    /** Returns an author of that name, with the same credential. */
+    public Author as(String name) {
+        return new Author(context.as(NameRules.requireText(name, "an author")));
     }
 
     /** As {@link Confab#map}, writing for this author. */
     public ConfigMap map(String namespace) {
-        return ConfigMap.of(node, namespace, writeDeadline).as(name);
+        return ConfigMap.of(context, namespace);
     }
 
     /** As {@link Confab#transaction}, for this author. */
     public Transaction transaction() {
-        return new Transaction(node, writeDeadline).as(name);
+        return new Transaction(context);
     }
 
     /** As {@link Confab#rollback}, for this author. */
     public Rollback rollback() {
-        return new Rollback(node, WriteContext.of(node, writeDeadline).as(name));
+        return new Rollback(context.node(), context);
     }
 
     /** As {@link Confab#rollout()}, for this author. */
     public Rollout rollout() {
-        return new Rollout(WriteContext.of(node, writeDeadline).as(name));
+        return new Rollout(context);
     }
 
     /** As {@link Confab#rollout(String)}, for this author. */
     public RolloutControl rollout(String id) {
-        return new RolloutControl(WriteContext.of(node, writeDeadline).as(name), id);
+        return new RolloutControl(context, id);
     }
 
     /** As {@link Confab#schema}, for this author. */
     public ConfigSchema schema(String namespace) {
-        return ConfigSchema.of(node, namespace, writeDeadline).as(name);
+        return ConfigSchema.of(context, namespace);
     }
 
     /** As {@link Confab#cancel}, for this author. */
@@ -63,8 +69,43 @@ public final class Author {
         return transaction().cancel(pending).commit();
     }
 
+    /** As {@link Confab#access}, for this author. */
+    public Access access() {
+        return new Access(context);
+    }
+
+    /** As {@link Confab#promote}, for this author. */
+    public CompletableFuture<Void> promote(String node) {
+        return context.answer(by -> voters().promote(PeerId.of(node), by, context.deadline()));
+    }
+
+    /** As {@link Confab#demote}, for this author. */
+    public CompletableFuture<Void> demote(String node) {
+        return context.answer(by -> voters().demote(PeerId.of(node), by, context.deadline()));
+    }
+
+    /** As {@link Confab#transferLeadership}, for this author. */
+    public CompletableFuture<Void> transferLeadership(String node) {
+        return context.answer(by -> voters().transferLeadership(PeerId.of(node), by, context.deadline()));
+    }
+
+    /** As {@link Confab#upgradeRules}, for this author. */
+    public CompletableFuture<Void> upgradeRules() {
+        return context.answer(by -> voters().upgradeRules(by, context.deadline()));
+    }
+
+    /** As {@link Confab#changeLimit}, for this author. */
+    public CompletableFuture<Outcome> changeLimit(Limit limit, long max) {
+        Command change = new Command.ChangeLimits(new TreeMap<>(Map.of(limit, max)));
+        return context.answer(by -> context.node().write(by, change, context.deadline()));
+    }
+
+    private VoterAdmin voters() {
+        return context.node().voterAdmin();
+    }
+
     @Override
     public String toString() {
-        return name;
+        return name();
     }
 }

@@ -1,7 +1,7 @@
 package dev.confab;
 
+import dev.confab.access.Credential;
 import dev.confab.gossip.wire.Head;
-import dev.confab.gossip.wire.PeerId;
 import dev.confab.history.AuditPage;
 import dev.confab.history.Comparison;
 import dev.confab.history.HistoryRange;
@@ -51,11 +51,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -93,6 +91,7 @@ public final class Confab implements AutoCloseable {
 
     private final Node node;
     private final Duration writeDeadline;
+    private final Author self;
     private final Duration liveWithin;
     private final Duration liveStartWithin;
     private final Queue<FileSource> sources = new ConcurrentLinkedQueue<>();
@@ -102,6 +101,7 @@ public final class Confab implements AutoCloseable {
     private Confab(ConfabOptions options, Node node, StatusPage statusPage) {
         this.node = node;
         this.writeDeadline = options.writeDeadline();
+        this.self = new Author(WriteContext.of(node, writeDeadline));
         this.liveWithin = options.liveWithin();
         this.liveStartWithin = options.liveStartWithin();
         this.startCheck = new StartCheck(node, liveWithin, liveStartWithin);
@@ -200,7 +200,7 @@ public final class Confab implements AutoCloseable {
 
     /** Returns the namespace of that name, by convention {@code environment/tenant/application}; it need not exist yet. */
     public ConfigMap map(String namespace) {
-        return ConfigMap.of(node, namespace, writeDeadline);
+        return self.map(namespace);
     }
 
     /**
@@ -224,27 +224,27 @@ public final class Confab implements AutoCloseable {
 
     /** Returns the rules that values of that namespace have to keep; none until somebody sets some. */
     public ConfigSchema schema(String namespace) {
-        return ConfigSchema.of(node, namespace, writeDeadline);
+        return self.schema(namespace);
     }
 
     /** Begins a transaction over several keys or several namespaces. */
     public Transaction transaction() {
-        return new Transaction(node, writeDeadline);
+        return self.transaction();
     }
 
     /** Begins a rollback of namespaces, or of some keys of them, to what they were. */
     public Rollback rollback() {
-        return new Rollback(node, WriteContext.of(node, writeDeadline));
+        return self.rollback();
     }
 
     /** Begins a change that a few nodes or requests get first. */
     public Rollout rollout() {
-        return new Rollout(WriteContext.of(node, writeDeadline));
+        return self.rollout();
     }
 
     /** Returns the rollout of that id, to look at it, pause it, promote or abort it. */
     public RolloutControl rollout(String id) {
-        return new RolloutControl(WriteContext.of(node, writeDeadline), id);
+        return self.rollout(id);
     }
 
     /** The open rollouts, then the last hundred ended ones, each with the latest change first. Asks nobody. */
@@ -312,7 +312,22 @@ public final class Confab implements AutoCloseable {
      * @throws IllegalArgumentException where it is not well-formed Unicode
      */
     public Author as(String author) {
-        return new Author(node, author, writeDeadline);
+        return self.as(author);
+    }
+
+    /**
+     * Returns an author whose writes carry that credential's token. Only the grants of its user and groups count for them, not those of this
+     * node's certificate. With a bad token they fail with an {@link dev.confab.access.InvalidTokenException}, in every mode.
+     *
+     * @throws IllegalStateException if this node was started without {@link dev.confab.gossip.transport.Tls#voters}
+     */
+    public Author as(Credential credential) {
+        return new Author(WriteContext.of(node, writeDeadline).as(Objects.requireNonNull(credential, "credential")));
+    }
+
+    /** Returns the cluster's grants, to read them and to change them with this node's certificate. */
+    public Access access() {
+        return self.access();
     }
 
     /**
@@ -600,7 +615,7 @@ public final class Confab implements AutoCloseable {
      *     that says why the leader does not, or that it may still come about
      */
     public CompletableFuture<Void> promote(String node) {
-        return this.node.calls().answer(() -> this.node.voterAdmin().promote(PeerId.of(node), writeDeadline));
+        return self.promote(node);
     }
 
     /**
@@ -611,7 +626,7 @@ public final class Confab implements AutoCloseable {
      *     voters are reached, it fails and nothing is changed
      */
     public CompletableFuture<Void> demote(String node) {
-        return this.node.calls().answer(() -> this.node.voterAdmin().demote(PeerId.of(node), writeDeadline));
+        return self.demote(node);
     }
 
     /**
@@ -624,7 +639,7 @@ public final class Confab implements AutoCloseable {
      *     away or too old: the message names them
      */
     public CompletableFuture<Void> upgradeRules() {
-        return node.calls().answer(() -> node.voterAdmin().upgradeRules(Writes.author(node), writeDeadline));
+        return self.upgradeRules();
     }
 
     /**
@@ -636,8 +651,7 @@ public final class Confab implements AutoCloseable {
      * @throws IllegalArgumentException if that limit cannot be changed, or not to that
      */
     public CompletableFuture<Outcome> changeLimit(Limit limit, long max) {
-        Command change = new Command.ChangeLimits(new TreeMap<>(Map.of(limit, max)));
-        return node.calls().answer(() -> node.write(Writes.author(node), "", change, writeDeadline));
+        return self.changeLimit(limit, max);
     }
 
     /**
@@ -646,9 +660,7 @@ public final class Confab implements AutoCloseable {
      * @return a future that completes when it leads, and fails as that of {@link #promote}; the leader leads on then
      */
     public CompletableFuture<Void> transferLeadership(String node) {
-        return this.node
-                .calls()
-                .answer(() -> this.node.voterAdmin().transferLeadership(PeerId.of(node), writeDeadline));
+        return self.transferLeadership(node);
     }
 
     /** Who leads, as far as this node knows. */

@@ -74,9 +74,9 @@ public final class ConfigMap extends ConfigView {
         this.view = new View(bound == null ? State.EMPTY : null, State.EMPTY.namespace(name));
     }
 
-    static ConfigMap of(Node node, String name, Duration deadline) {
+    static ConfigMap of(WriteContext context, String name) {
         requireNamespace(name);
-        return new ConfigMap(node, name, WriteContext.of(node, deadline), null);
+        return new ConfigMap(context.node(), name, context, null);
     }
 
     @Override

@@ -48,9 +48,9 @@ public final class ConfigSchema {
         this.conditions = conditions;
     }
 
-    static ConfigSchema of(Node node, String namespace, Duration deadline) {
+    static ConfigSchema of(WriteContext context, String namespace) {
         ConfigView.requireNamespace(namespace);
-        return new ConfigSchema(node, namespace, WriteContext.of(node, deadline), false, List.of());
+        return new ConfigSchema(context.node(), namespace, context, false, List.of());
     }
 
     /** Returns these rules, changed on behalf of that author. Default: the node's name. */

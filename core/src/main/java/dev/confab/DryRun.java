@@ -76,7 +76,7 @@ public record DryRun(
         if (decision instanceof Decision.Refused refused) {
             return Optional.of(refused.toException());
         } else if (decision instanceof Decision.Invalid invalid) {
-            return Optional.of(invalid.toException());
+            return Optional.of(invalid.toFailure());
         } else if (decision instanceof Decision.Denied denied) {
             return Optional.of(denied.toException());
         }

@@ -4,6 +4,7 @@ import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Namespace;
+import dev.confab.internal.write.Requester;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
 import dev.confab.model.NoQuorumException;
@@ -71,10 +72,13 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
     }
 
     CompletableFuture<Outcome> write(WriteContext context) {
-        long deadlineNanos = node.nanoTime() + context.deadline().toNanos();
+        return context.request(by -> write(by, context.deadline()));
+    }
+
+    private CompletableFuture<Outcome> write(Requester by, Duration deadline) {
+        long deadlineNanos = node.nanoTime() + deadline.toNanos();
         Supplier<Duration> left = () -> Duration.ofNanos(Math.max(0, deadlineNanos - node.nanoTime()));
-        IntFunction<CompletableFuture<Outcome>> attempt =
-                looks -> node.write(context.author(), context.reason(), command(looks), left.get());
+        IntFunction<CompletableFuture<Outcome>> attempt = looks -> node.write(by, command(looks), left.get());
         return new Attempts(
                         namespace,
                         attempt,

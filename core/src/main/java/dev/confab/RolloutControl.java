@@ -1,5 +1,6 @@
 package dev.confab;
 
+import dev.confab.internal.node.Node;
 import dev.confab.internal.rollout.ManualPause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.NameRules;
@@ -66,10 +67,11 @@ public final class RolloutControl {
 
     /** Holds it at its step. The leader still aborts it if a node is unwell. */
     public CompletableFuture<Outcome> pause() {
-        ManualPause pause = new ManualPause(
-                action -> context.write(Command.ControlRollout.byHand(id, action)),
-                () -> context.node().rollouts().statuses().recordOf(id));
-        return context.node().calls().answer(pause::run);
+        Node node = context.node();
+        return context.answer(by -> new ManualPause(
+                        action -> node.write(by, Command.ControlRollout.byHand(id, action), context.deadline()),
+                        () -> node.rollouts().statuses().recordOf(id))
+                .run());
     }
 
     /** Lets the leader replace nodes that have left, observe the step again, and go on. */

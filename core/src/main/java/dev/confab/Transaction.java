@@ -29,9 +29,9 @@ public final class Transaction {
     private boolean onlyIfChanged;
     private @Nullable Instant effectiveAt;
 
-    Transaction(Node node, Duration deadline) {
-        this.node = node;
-        this.context = WriteContext.of(node, deadline);
+    Transaction(WriteContext context) {
+        this.node = context.node();
+        this.context = context;
     }
 
     /** Requires that the key still has that version. */

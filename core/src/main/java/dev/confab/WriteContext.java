@@ -1,34 +1,76 @@
 package dev.confab;
 
+import dev.confab.access.Credential;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.write.BearerToken;
+import dev.confab.internal.write.Requester;
 import dev.confab.model.Outcome;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** By whom, why and within what time a node writes. Immutable. */
-record WriteContext(Node node, String author, String reason, Duration deadline) {
+/**
+ * By whom, why and within what time a node writes. Immutable.
+ *
+ * @param credential null if the node's certificate counts
+ */
+record WriteContext(
+        Node node,
+        String author,
+        String reason,
+        Duration deadline,
+        @Nullable Credential credential) {
 
     /** On behalf of the node itself, without a reason. */
     static WriteContext of(Node node, Duration deadline) {
-        return new WriteContext(node, Writes.author(node), "", deadline);
+        return new WriteContext(node, Writes.author(node), "", deadline, null);
     }
 
     WriteContext as(String newAuthor) {
-        return new WriteContext(node, newAuthor, reason, deadline);
+        return new WriteContext(node, newAuthor, reason, deadline, credential);
+    }
+
+    WriteContext as(Credential newCredential) {
+        if (!node.permissions().voters().isSet()) {
+            throw new IllegalStateException(
+                    "a token goes only to the voters' certificates, and this node does not know them;"
+                            + " start it with Tls.voters(...)");
+        }
+        return new WriteContext(node, author, reason, deadline, newCredential);
     }
 
     WriteContext because(String newReason) {
-        return new WriteContext(node, author, newReason, deadline);
+        return new WriteContext(node, author, newReason, deadline, credential);
     }
 
     WriteContext within(Duration newDeadline) {
-        return new WriteContext(node, author, reason, Writes.requireDeadline(newDeadline));
+        return new WriteContext(node, author, reason, Writes.requireDeadline(newDeadline), credential);
     }
 
-    /** Returns a future for the node's own steps; see {@link Node#calls}. */
+    /** Returns a future for the node's own steps; see {@link Node#calls}. Call it on the application's thread, as {@link #request}. */
     CompletableFuture<Outcome> write(Command command) {
-        return node.write(author, reason, command, deadline);
+        return request(by -> node.write(by, command, deadline));
+    }
+
+    /**
+     * Gets the token and makes the call, all of whose steps use that token. Call it on the application's thread, since the credential is its
+     * code. What that throws fails the future.
+     */
+    <T> CompletableFuture<T> request(Function<Requester, CompletableFuture<T>> call) {
+        BearerToken token;
+        try {
+            token = credential == null ? BearerToken.NONE : new BearerToken(credential.token());
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        return call.apply(new Requester(author, reason, token));
+    }
+
+    /** As {@link #request}, with a future for the application. */
+    <T> CompletableFuture<T> answer(Function<Requester, CompletableFuture<T>> call) {
+        return node.calls().answer(() -> request(call));
     }
 
     /** What the command would do, by what this node has now. */

@@ -14,6 +14,7 @@ import dev.confab.internal.rollout.NodeAudience;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.RulesUpgrade;
 import dev.confab.internal.voters.VoterChangeNotifier;
+import dev.confab.internal.voters.VoterChangeRequests;
 import dev.confab.internal.voters.VoterLifecycle;
 import dev.confab.internal.voters.VoterProtocol;
 import dev.confab.internal.watch.ListenerRegistry;
@@ -26,6 +27,7 @@ final class Agreement {
 
     final VoterLifecycle lifecycle;
     final VoterProtocol protocol;
+    final VoterChangeRequests changes;
     final RulesUpgrade rulesUpgrade;
     final LeaderTasks leaderTasks;
 
@@ -56,6 +58,7 @@ final class Agreement {
                 () -> NodeAudience.withCandidates(
                         replica.state(), gossip.members().values()),
                 System::nanoTime);
+        this.changes = new VoterChangeRequests(context, protocol, random);
         this.rulesUpgrade = new RulesUpgrade(context, lifecycle, protocol, random);
         TickProposer ticks = new TickProposer(
                 replica, context.clock(), new BackgroundProposer(replica, System::nanoTime, random.nextLong()));
@@ -71,7 +74,7 @@ final class Agreement {
 
     GracefulLeave gracefulLeave() {
         return new GracefulLeave(
-                lifecycle.self(), lifecycle::ledger, protocol::ask, context.gossip()::leave, context.threads());
+                lifecycle.self(), lifecycle::ledger, changes::ask, context.gossip()::leave, context.threads());
     }
 
     /** Waits for the end of the loop first, however late that is: the loop may be opening a ledger. */

@@ -14,10 +14,12 @@ import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.PeerRejections;
 import dev.confab.internal.local.Readiness;
+import dev.confab.internal.token.TokenVerifier;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.PeerProgress;
 import dev.confab.internal.voters.VoterLifecycle;
 import dev.confab.internal.watch.ListenerRegistry;
+import dev.confab.internal.write.Callers;
 import dev.confab.internal.write.LeaderRoute;
 import dev.confab.runtime.PeerEvent;
 import java.time.Clock;
@@ -33,8 +35,13 @@ final class Networking {
 
     private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(5);
 
+    /** If only voters take writes, a node asks the likeliest in turn. Each that has no voter's certificate makes room for the next. */
+    private static final int LIKELY_VOTERS = 7;
+
     final Transport transport;
     final Gossip gossip;
+    final TokenVerifier tokenVerifier;
+    final Callers callers;
     final LeaderRoute route;
     final Survey survey;
     final SeedContacts contacts;
@@ -64,6 +71,7 @@ final class Networking {
         this.options = options;
         this.loop = threads.loop();
         this.readiness = new Readiness(name.name(), rejections);
+        this.tokenVerifier = new TokenVerifier(name, options.tokenIssuers());
         this.transport = NodeNetwork.transport(
                 options,
                 local.identity().incarnation(),
@@ -79,11 +87,16 @@ final class Networking {
         Gossip made = NodeNetwork.gossip(options, local, transport, loop, random, events);
         gossiping.complete(made);
         this.gossip = made;
+        this.callers = new Callers(transport, tokenVerifier::verify, (task, delay) -> threads.later(delay, task));
+        long asked = transport.voters().isSet() ? LIKELY_VOTERS : Long.MAX_VALUE;
         this.route = new LeaderRoute(
                 name,
-                transport,
+                callers,
                 made::addressOf,
-                () -> made.peers().stream().map(Member::id).toList());
+                () -> made.voterCandidates().stream()
+                        .limit(asked)
+                        .map(Member::id)
+                        .toList());
         this.survey = new Survey(name, transport, loop, System::nanoTime);
         HistoryExchange.open(local.history(), made, transport, random);
     }
@@ -97,6 +110,7 @@ final class Networking {
                 local.directory(),
                 transport,
                 gossip,
+                callers,
                 route,
                 local.replica(),
                 peerProgress,

@@ -16,6 +16,7 @@ import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.PendingFutures;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.local.Readiness;
+import dev.confab.internal.permissions.Permissions;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.rollout.NodeRollouts;
 import dev.confab.internal.rollout.RolloutDriver;
@@ -29,6 +30,7 @@ import dev.confab.internal.voters.VoterAdmin;
 import dev.confab.internal.voters.VoterLifecycle;
 import dev.confab.internal.write.ApplicationCalls;
 import dev.confab.internal.write.CheckedWrites;
+import dev.confab.internal.write.Requester;
 import dev.confab.internal.write.WriteTotals;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.ClosedException;
@@ -70,6 +72,7 @@ public final class Node implements AutoCloseable {
     private final Writing writing;
     private final Agreement agreement;
     private final VoterAdmin voterAdmin;
+    private final Permissions permissions;
     private final ClusterView cluster;
     private final NodeHealth nodeHealth;
     private final NodeProblems problems;
@@ -105,7 +108,8 @@ public final class Node implements AutoCloseable {
         this.agreement = new Agreement(context, local, network.peerWatches, random);
         voting.complete(agreement.lifecycle);
         this.voterAdmin = new VoterAdmin(
-                name.name(), writing.writer, agreement.protocol, agreement.rulesUpgrade, new PendingFutures());
+                name.name(), writing.writer, agreement.changes, agreement.rulesUpgrade, new PendingFutures());
+        this.permissions = new Permissions(context, agreement.lifecycle, writing.writer, network.tokenVerifier);
         this.cluster = new ClusterView(
                 network.gossip, network.route, agreement.lifecycle, network.peerWatches, network.peerProgress);
         this.nodeHealth = new NodeHealth(
@@ -117,7 +121,7 @@ public final class Node implements AutoCloseable {
                 network.connection,
                 network.contacts,
                 network.transport);
-        this.problems = new NodeProblems(context, local, agreement.lifecycle, rollouts, nodeHealth);
+        this.problems = new NodeProblems(context, local, agreement.lifecycle, rollouts, permissions, nodeHealth);
         this.leaderChanges = new LeaderChanges(network.route::leader);
         SettingHub settings = reads.settings();
         this.rejectingNodes = RejectingNodes.open(
@@ -288,6 +292,10 @@ public final class Node implements AutoCloseable {
         return voterAdmin;
     }
 
+    public Permissions permissions() {
+        return permissions;
+    }
+
     /** How many datagrams were rejected, by reason. */
     public Map<String, Long> rejections() {
         return network.transport.rejections();
@@ -346,8 +354,13 @@ public final class Node implements AutoCloseable {
     }
 
     /** Checks a command and hands it to the leader; see {@link CheckedWrites} and {@link Writer}. */
+    public CompletableFuture<Outcome> write(Requester by, Command command, Duration deadline) {
+        return writing.checked.write(by, command, deadline);
+    }
+
+    /** As {@link #write(Requester, Command, Duration)}, without a token. */
     public CompletableFuture<Outcome> write(String author, String reason, Command command, Duration deadline) {
-        return writing.checked.write(author, reason, command, deadline);
+        return write(new Requester(author, reason), command, deadline);
     }
 
     /** What that command would lead to on this node as it is now; asks nobody and writes nothing. */
@@ -391,9 +404,11 @@ public final class Node implements AutoCloseable {
         CompletableFuture<Void> ledgerClosed = threads.apart(agreement::closeLedger);
         shutdown.await(Shutdown.Stage.LEDGER, atMost -> ledgerClosed);
         shutdown.await(Shutdown.Stage.TRANSPORT, atMost -> threads.apart(network.transport::close));
+        network.tokenVerifier.close();
         local.end();
         writing.close();
         voterAdmin.close();
+        permissions.close();
         surveys.close();
         rollouts.close();
         threads.disk().run(() -> local.leaveDisk(ledgerClosed), Duration.ZERO);

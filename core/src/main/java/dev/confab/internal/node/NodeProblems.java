@@ -2,6 +2,7 @@ package dev.confab.internal.node;
 
 import dev.confab.internal.health.NodeHealth;
 import dev.confab.internal.local.LocalState;
+import dev.confab.internal.permissions.Permissions;
 import dev.confab.internal.rollout.NodeRollouts;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterLifecycle;
@@ -9,7 +10,12 @@ import java.util.Optional;
 
 /** What an operator has to act on; of several problems the gravest. Thread-safe. */
 record NodeProblems(
-        NodeContext context, LocalState local, VoterLifecycle voting, NodeRollouts rollouts, NodeHealth health) {
+        NodeContext context,
+        LocalState local,
+        VoterLifecycle voting,
+        NodeRollouts rollouts,
+        Permissions permissions,
+        NodeHealth health) {
 
     /** A permanent failure, a rejection by peers, a missing vote, the disk, a blocked callback or a rollout. */
     Optional<String> ofThisNode() {
@@ -22,8 +28,8 @@ record NodeProblems(
                 .or(rollouts::problem);
     }
 
-    /** A problem of this node, else one with the cluster. */
+    /** A problem of this node, else one with the cluster, else one with its permissions. */
     Optional<String> any() {
-        return ofThisNode().or(health::clusterProblem);
+        return ofThisNode().or(health::clusterProblem).or(permissions::problem);
     }
 }

@@ -20,9 +20,11 @@ final class SubjectRules {
                     "revision.applied",
                     "rollouts.report",
                     "settings.rejected" -> SubjectRule.AMONG_MEMBERS;
-            case "history.earlier", "ledger.propose", "rules.upgrade", "seats.voters", "seats.wish" ->
-                SubjectRule.TO_VOTERS;
-            case "rules.confirm", "seats.directory", "seats.invite" -> SubjectRule.AMONG_VOTERS;
+            case "history.earlier", "seats.voters" -> SubjectRule.TO_VOTERS;
+            // The leader checks the caller; see Callers for those that may carry a token.
+            case "access.ask", "ledger.propose", "rules.upgrade", "seats.wish" -> SubjectRule.TO_VOTERS;
+            case "access.ask.as", "ledger.propose.as", "rules.upgrade.as", "seats.wish.as" -> SubjectRule.TO_VOTERS;
+            case "access.options", "rules.confirm", "seats.directory", "seats.invite" -> SubjectRule.AMONG_VOTERS;
             default -> {
                 if (!subject.startsWith("raft.")) {
                     throw new IllegalArgumentException(

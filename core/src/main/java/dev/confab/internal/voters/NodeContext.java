@@ -7,6 +7,7 @@ import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.Readiness;
 import dev.confab.internal.replica.Replica;
+import dev.confab.internal.write.Callers;
 import dev.confab.internal.write.LeaderRoute;
 import java.time.Clock;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ public record NodeContext(
         @Nullable DataDirectory directory,
         Transport transport,
         Gossip gossip,
+        Callers callers,
         LeaderRoute route,
         Replica replica,
         PeerProgress peerProgress,

@@ -2,6 +2,7 @@ package dev.confab.internal.voters;
 
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.gossip.transport.TransportException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
@@ -15,15 +16,14 @@ import dev.confab.internal.state.Request;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.write.BatchFactory;
+import dev.confab.internal.write.Requester;
 import dev.confab.model.NoQuorumException;
 import dev.confab.model.RequestId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 
 /**
  * Upgrades the {@link Rules} of the cluster. Any node asks the leader, which first asks all voters whether they support the new ones, and
@@ -50,13 +50,15 @@ public final class RulesUpgrade {
         this.random = random;
         this.rulesSurvey = new RulesSurvey(context.gossip(), context.transport());
         Executor loop = context.threads().loop();
-        context.transport().onRequest(SUBJECT, (from, payload) -> {
+        AdminCheck adminCheck = new AdminCheck(context, random);
+        context.callers().serve(SUBJECT, (from, token, payload) -> {
             WireReader reader = WireReader.of(payload);
             int version = reader.readCount(Integer.MAX_VALUE);
             String author = reader.readString(payload.length);
             Cause cause = new Cause(author, from.node().name(), "newer rules for all voters");
-            return CompletableFuture.supplyAsync(() -> lead(version, cause), loop)
-                    .thenCompose(Function.identity())
+            Ledger own = voterLifecycle.ledger();
+            return (own == null ? leaderChanged() : adminCheck.require(own, from.certificate(), token, cause))
+                    .thenComposeAsync(allowed -> lead(version, cause), loop)
                     .thenApply(done -> new byte[0]);
         });
     }
@@ -71,7 +73,7 @@ public final class RulesUpgrade {
      *
      * @return a future that fails with an exception that says what to do first
      */
-    CompletableFuture<Void> ask(String author) {
+    CompletableFuture<Void> ask(Requester by) {
         if (isDone()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -84,21 +86,23 @@ public final class RulesUpgrade {
         }
         byte[] question = WireWriter.create()
                 .writeCount(Rules.NEWEST.version())
-                .writeString(author)
+                .writeString(by.author())
                 .toBytes();
-        return context.transport()
+        return context.callers()
                 .request(
                         address,
                         SUBJECT,
+                        by.token(),
                         question,
                         context.options().timeoutScale().apply(ANSWER_MAX))
                 .<Void>thenApply(done -> null)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(translated(failure, leader)));
     }
 
-    private static RuntimeException translated(Throwable failure, PeerId leader) {
-        TransportException cause =
-                (TransportException) (failure instanceof CompletionException ? failure.getCause() : failure);
+    private static Throwable translated(Throwable failure, PeerId leader) {
+        if (!(Failures.unwrap(failure) instanceof TransportException cause)) {
+            return failure;
+        }
         return switch (cause.kind()) {
             case NO_HANDLER -> RulesSurvey.missing(Rules.NEWEST.version(), List.of(leader), List.of());
             case REMOTE -> new IllegalStateException(cause.getMessage(), cause);

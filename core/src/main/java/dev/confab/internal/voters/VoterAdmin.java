@@ -3,6 +3,7 @@ package dev.confab.internal.voters;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.local.PendingFutures;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.write.Requester;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.Outcome;
 import java.time.Duration;
@@ -16,40 +17,40 @@ public final class VoterAdmin {
 
     private final String author;
     private final Writer writer;
-    private final VoterProtocol voterProtocol;
+    private final VoterChangeRequests changes;
     private final RulesUpgrade rulesUpgrade;
     private final PendingFutures pendingFutures;
 
     public VoterAdmin(
             String author,
             Writer writer,
-            VoterProtocol voterProtocol,
+            VoterChangeRequests changes,
             RulesUpgrade rulesUpgrade,
             PendingFutures pendingFutures) {
         this.author = author;
         this.writer = writer;
-        this.voterProtocol = voterProtocol;
+        this.changes = changes;
         this.rulesUpgrade = rulesUpgrade;
         this.pendingFutures = pendingFutures;
     }
 
     /** Makes that node a voter. */
-    public CompletableFuture<Void> promote(PeerId node, Duration deadline) {
-        return ask(new VoterChangeRequest(VoterChangeRequest.Kind.PROMOTE, node), deadline);
+    public CompletableFuture<Void> promote(PeerId node, Requester by, Duration deadline) {
+        return ask(new VoterChangeRequest(VoterChangeRequest.Kind.PROMOTE, node), by, deadline);
     }
 
     /** Takes the vote from that node. */
-    public CompletableFuture<Void> demote(PeerId node, Duration deadline) {
-        return ask(new VoterChangeRequest(VoterChangeRequest.Kind.DEMOTE, node), deadline);
+    public CompletableFuture<Void> demote(PeerId node, Requester by, Duration deadline) {
+        return ask(new VoterChangeRequest(VoterChangeRequest.Kind.DEMOTE, node), by, deadline);
     }
 
     /** Lets that voter lead. */
-    public CompletableFuture<Void> transferLeadership(PeerId node, Duration deadline) {
-        return ask(new VoterChangeRequest(VoterChangeRequest.Kind.LEAD, node), deadline);
+    public CompletableFuture<Void> transferLeadership(PeerId node, Requester by, Duration deadline) {
+        return ask(new VoterChangeRequest(VoterChangeRequest.Kind.LEAD, node), by, deadline);
     }
 
     /** Upgrades the cluster to the newest rules that this node supports; its own copy has them when the future completes. */
-    public CompletableFuture<Void> upgradeRules(String by, Duration deadline) {
+    public CompletableFuture<Void> upgradeRules(Requester by, Duration deadline) {
         if (rulesUpgrade.isDone()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -64,8 +65,8 @@ public final class VoterAdmin {
         pendingFutures.close();
     }
 
-    private CompletableFuture<Void> ask(VoterChangeRequest request, Duration deadline) {
-        return pendingFutures.of(sync(deadline).thenCompose(outcome -> voterProtocol.ask(request)));
+    private CompletableFuture<Void> ask(VoterChangeRequest request, Requester by, Duration deadline) {
+        return pendingFutures.of(sync(deadline).thenCompose(outcome -> changes.ask(request, by.token())));
     }
 
     private CompletableFuture<Outcome> sync(Duration deadline) {

@@ -1,6 +1,5 @@
 package dev.confab.internal.voters;
 
-import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.Steppable;
@@ -19,8 +18,6 @@ import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.raft.VotersCodec;
 import dev.confab.internal.state.Rules;
-import dev.confab.internal.write.LeaderRoute;
-import dev.confab.model.NoQuorumException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -36,16 +33,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What nodes say to each other about the seats in the group, and who acts on it: the {@link VoterReconciler} where the leader is, the
- * {@link VoterLookup} on a member that hears of no leader. Confined to the node loop, but for {@link #ask}.
+ * {@link VoterLookup} on a member that hears of no leader. Confined to the node loop, but for {@link #ledger}.
  */
 public final class VoterProtocol implements Steppable {
 
     static final String VOTERS = "seats.voters";
     private static final String INVITE = "seats.invite";
     private static final String DIRECTORY = "seats.directory";
-    private static final String CHANGE = "seats.wish";
     private static final Duration SHORT = Duration.ofSeconds(2);
-    private static final Duration LONG = Duration.ofSeconds(40);
     private static final long TIDY_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int VOTERS_MIN = 3;
     private static final int VOTERS_MAX = 7;
@@ -53,7 +48,6 @@ public final class VoterProtocol implements Steppable {
     private final VoterLifecycle voterLifecycle;
     private final Gossip gossip;
     private final Transport transport;
-    private final LeaderRoute route;
     private final PeerProgress peerProgress;
     private final Executor loop;
     private final TimeoutScale scale;
@@ -72,7 +66,6 @@ public final class VoterProtocol implements Steppable {
         this.voterLifecycle = voterLifecycle;
         this.gossip = context.gossip();
         this.transport = context.transport();
-        this.route = context.route();
         this.peerProgress = context.peerProgress();
         this.loop = context.threads().loop();
         this.scale = context.options().timeoutScale();
@@ -101,7 +94,6 @@ public final class VoterProtocol implements Steppable {
         transport.onRequest(INVITE, (from, payload) -> onLoop(() -> invited(payload)));
         byte hasDirectory = (byte) (context.directory() == null ? 0 : 1);
         transport.onRequest(DIRECTORY, (from, payload) -> CompletableFuture.completedFuture(new byte[] {hasDirectory}));
-        transport.onRequest(CHANGE, (from, payload) -> onLoop(() -> carryOut(VoterChangeRequest.decode(payload))));
     }
 
     /** As many as there were founders, made odd. */
@@ -149,26 +141,6 @@ public final class VoterProtocol implements Steppable {
         }
     }
 
-    /**
-     * Asks whoever leads. Thread-safe.
-     *
-     * @return a future that completes when it is so; it fails with {@link NoQuorumException} where no leader is known, and with
-     *     another exception where the leader says why not
-     */
-    public CompletableFuture<Void> ask(VoterChangeRequest request, Duration deadline) {
-        Ledger own = voterLifecycle.ledger();
-        if (own != null && own.isLeader()) {
-            return CompletableFuture.supplyAsync(() -> carryOut(own, request), loop)
-                    .thenCompose(Function.identity());
-        }
-        Optional<Address> leader = route.leader().flatMap(gossip::addressOf);
-        return leader.map(address -> transport
-                        .request(address, CHANGE, request.encode(), deadline)
-                        .<Void>thenApply(done -> null))
-                .orElseGet(() -> CompletableFuture.failedFuture(
-                        new NoQuorumException("no leader is known to ask for " + request, null)));
-    }
-
     /** The newest version of the rules that all voters support, as far as this node heard them. */
     public int commonRules() {
         Ledger own = voterLifecycle.ledger();
@@ -188,11 +160,6 @@ public final class VoterProtocol implements Steppable {
     /** As {@link VoterReconciler#whileVotersStay}. */
     public <T> CompletableFuture<T> whileVotersStay(Ledger own, Supplier<CompletableFuture<T>> action) {
         return voterReconciler.whileVotersStay(own, action);
-    }
-
-    /** As {@link #ask(VoterChangeRequest, Duration)}, for as long as the leader takes. */
-    CompletableFuture<Void> ask(VoterChangeRequest request) {
-        return ask(request, scale.apply(LONG));
     }
 
     /** The leader is connected with whomever it pushes commits to, often before it was heard of. */
@@ -254,14 +221,7 @@ public final class VoterProtocol implements Steppable {
         return CompletableFuture.completedFuture(objection.getBytes(StandardCharsets.UTF_8));
     }
 
-    private CompletableFuture<byte[]> carryOut(VoterChangeRequest request) {
-        Ledger own = voterLifecycle.ledger();
-        return own == null
-                ? CompletableFuture.failedFuture(new IllegalStateException("this node is not in the group"))
-                : carryOut(own, request).thenApply(done -> new byte[0]);
-    }
-
-    private CompletableFuture<Void> carryOut(Ledger own, VoterChangeRequest request) {
+    CompletableFuture<Void> carryOut(Ledger own, VoterChangeRequest request) {
         return voterReconciler.carryOut(own, request, nanoTime.getAsLong());
     }
 

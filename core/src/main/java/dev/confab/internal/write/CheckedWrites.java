@@ -1,5 +1,6 @@
 package dev.confab.internal.write;
 
+import dev.confab.access.InvalidTokenException;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
@@ -52,18 +53,18 @@ public final class CheckedWrites {
     }
 
     /** As {@link Writer#write}; it fails with an {@link InvalidValueException} where values break rules. */
-    public CompletableFuture<Outcome> write(String author, String reason, Command command, Duration deadline) {
+    public CompletableFuture<Outcome> write(Requester by, Command command, Duration deadline) {
         return switch (command.kind()) {
             case UPDATE, ASSIGN, SCHEDULE, CHECKED, START_ROLLOUT, CONTROL_ROLLOUT ->
-                totals.counted(check(author, reason, command, deadline), nanoTime);
+                totals.counted(check(by, command, deadline), nanoTime);
             case FOUND, RECOVER, UPGRADE_RULES, CHANGE_LIMITS, TICK, COMPACT, ADMIT_NODES ->
-                totals.counted(writer.write(author, reason, command, deadline), nanoTime);
-            case SYNC -> writer.write(author, reason, command, deadline);
+                totals.counted(writer.write(by, command, deadline), nanoTime);
+            case SYNC -> writer.write(by, command, deadline);
         };
     }
 
-    private CompletableFuture<Outcome> check(String author, String reason, Command command, Duration deadline) {
-        Written written = new Written(author, reason, command, nanoTime.getAsLong() + deadline.toNanos());
+    private CompletableFuture<Outcome> check(Requester by, Command command, Duration deadline) {
+        Written written = new Written(by, command, nanoTime.getAsLong() + deadline.toNanos());
         written.look();
         return written.told;
     }
@@ -104,14 +105,16 @@ public final class CheckedWrites {
     private final class Written {
 
         private final CompletableFuture<Outcome> told = new CompletableFuture<>();
+        private final Requester by;
         private final Cause cause;
         private final Command command;
         private final long deadlineNanos;
         private long confirmed = Long.MAX_VALUE;
         private int looks;
 
-        private Written(String author, String reason, Command command, long deadlineNanos) {
-            this.cause = new Cause(author, replica.node().name(), reason);
+        private Written(Requester by, Command command, long deadlineNanos) {
+            this.by = by;
+            this.cause = new Cause(by.author(), replica.node().name(), by.reason());
             this.command = command;
             this.deadlineNanos = deadlineNanos;
         }
@@ -130,7 +133,7 @@ public final class CheckedWrites {
         }
 
         private CompletableFuture<Outcome> send(Command sent) {
-            return writer.write(cause.author(), cause.reason(), sent, left());
+            return writer.write(by, sent, left());
         }
 
         private void answered(@Nullable Outcome outcome, @Nullable Throwable failure) {
@@ -152,7 +155,7 @@ public final class CheckedWrites {
             if (outcome != null) {
                 confirmed = outcome.revision();
                 lookAgain(confirmed, null);
-            } else if (why instanceof ClosedException) {
+            } else if (why instanceof ClosedException || why instanceof InvalidTokenException) {
                 told.completeExceptionally(why);
             } else {
                 fail("whether its rules are the newest could not be learnt", why);
@@ -189,7 +192,7 @@ public final class CheckedWrites {
         private void refuse(State state) {
             Decision decision = rehearse(state, cause, command).decision();
             if (decision instanceof Decision.Invalid invalid) {
-                told.completeExceptionally(invalid.toException());
+                told.completeExceptionally(invalid.toFailure());
             } else {
                 throw new IllegalStateException("violations were found and are gone: " + decision);
             }

@@ -27,10 +27,10 @@ final class CommandBatcher {
         this.origin = origin;
     }
 
-    PendingCommand write(Cause cause, Command command, Head seen, long nowNanos, Duration deadline) {
+    PendingCommand write(Cause cause, BearerToken token, Command command, Head seen, long nowNanos, Duration deadline) {
         RequestId id = new RequestId(origin, sequence.incrementAndGet());
         Request request = new Request(id, seen.epoch(), seen.revision(), cause, command);
-        return new PendingCommand(request, nowNanos, deadline.toNanos(), sequence::incrementAndGet);
+        return new PendingCommand(request, token, nowNanos, deadline.toNanos(), sequence::incrementAndGet);
     }
 
     byte[] pack(List<PendingCommand> batch) {

@@ -1,7 +1,9 @@
 package dev.confab.internal.write;
 
+import dev.confab.access.InvalidTokenException;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.raft.Answer;
 import dev.confab.internal.raft.NotLeaderException;
@@ -17,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries a node's commands to the leader, whoever that is: those that wait while one batch is under way travel together as
  * the next (group commit). One batch is under way at a time, so a node's commands are carried out in the order in which they
- * were given. A batch that is lost is sent again, the same to the letter, until the deadline of each command. A deadline does not run while
+ * were given; only a token whose issuer is slow lets those without a token pass. A batch that is lost is sent again, the same to the letter, until the deadline of each command. A deadline does not run while
  * the leader answers commands that came before: a burst is slowed down, and does not fail. Thread-safe; stepped by {@link #onTick}.
  */
 public final class CommandSender implements Steppable {
@@ -87,9 +88,9 @@ public final class CommandSender implements Steppable {
      *     NoQuorumException} if nothing was written, with {@code IndeterminateWriteException} if that is not sure, with
      *     {@code LimitExceededException} if too many wait, with {@code ClosedException} if this node was closed before
      */
-    public CompletableFuture<Answer> submit(Cause cause, Command command, Duration deadline) {
+    public CompletableFuture<Answer> submit(Cause cause, BearerToken token, Command command, Duration deadline) {
         PendingCommand pendingCommand =
-                commandBatcher.write(cause, command, seen.get(), nanoTime.getAsLong(), deadline);
+                commandBatcher.write(cause, token, command, seen.get(), nanoTime.getAsLong(), deadline);
         synchronized (this) {
             if (isClosed) {
                 return CompletableFuture.failedFuture(new ClosedException("this node is closed; start another"));
@@ -181,14 +182,14 @@ public final class CommandSender implements Steppable {
         }
         if (next != null) {
             Flight sent = next;
-            deliver(commandBatcher.pack(sent.batch()), sent.atMost())
-                    .whenComplete((answers, failure) -> onReturn(sent, answers, failure));
+            deliver(sent).whenComplete((answers, failure) -> onReturn(sent, answers, failure));
         }
     }
 
-    private CompletableFuture<List<Answer>> deliver(byte[] items, Duration atMost) {
+    private CompletableFuture<List<Answer>> deliver(Flight sent) {
         try {
-            return route.deliver(items, atMost);
+            return route.deliver(
+                    commandBatcher.pack(sent.batch()), sent.batch().get(0).token(), sent.atMost());
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -216,18 +217,32 @@ public final class CommandSender implements Steppable {
         synchronized (this) {
             boolean isCurrent = flight == returned;
             learnPatience(returned, hasAnswers);
-            if (!hasAnswers && isCurrent) {
-                takeBack(returned, !isSurelyNotTaken(failure));
-                returned.batch().forEach(pendingCommand -> pendingCommand.lastFailure(failure));
+            Throwable cause = failure == null ? null : Failures.unwrap(failure);
+            if (isCurrent && cause instanceof InvalidTokenException refusal) {
+                flight = null;
+                answeredNanos = nanoTime.getAsLong();
+                returned.batch().forEach(pendingCommand -> completions.add(() -> pendingCommand.refuse(refusal)));
+            } else if (!hasAnswers && isCurrent) {
+                onUnanswered(returned, cause);
                 return; // sent again with the next tick: whoever leads then needs a moment
-            }
-            if (hasAnswers) {
+            } else if (hasAnswers) {
                 flight = isCurrent ? null : flight;
                 settle(returned, answers, isCurrent, completions);
             }
         }
         completions.forEach(Runnable::run);
         pump();
+    }
+
+    private void onUnanswered(Flight returned, @Nullable Throwable cause) {
+        boolean isTokenPending = cause instanceof TokenPendingException;
+        boolean isSurelyNotTaken =
+                isTokenPending || cause instanceof NotLeaderException || cause instanceof NotTakenException;
+        takeBack(returned, !isSurelyNotTaken);
+        returned.batch().forEach(pendingCommand -> pendingCommand.lastFailure(cause));
+        if (isTokenPending) {
+            waiting.putTokensLast();
+        }
     }
 
     /** A leader that was slow may be slower next time; one that does not answer at all is tried again soon at first. */
@@ -264,10 +279,5 @@ public final class CommandSender implements Steppable {
             }
             waiting.addFirst(pendingCommand);
         }
-    }
-
-    private static boolean isSurelyNotTaken(@Nullable Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        return cause instanceof NotLeaderException || cause instanceof NotTakenException;
     }
 }

@@ -1,9 +1,9 @@
 package dev.confab.internal.write;
 
+import dev.confab.access.InvalidTokenException;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.transport.Hello;
-import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.TransportException;
 import dev.confab.internal.raft.Answer;
 import dev.confab.internal.raft.AnswersCodec;
@@ -11,6 +11,7 @@ import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.raft.NotLeaderException;
 import dev.confab.internal.raft.NotTakenException;
 import dev.confab.internal.raft.VoterId;
+import dev.confab.model.NoQuorumException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,8 +30,11 @@ public final class LeaderRoute implements Route {
 
     private static final String SUBJECT = "ledger.propose";
 
+    /** Less than {@link CommandSender#ATTEMPT_MAX}: a sender that gives up waiting cannot know that nothing was written. */
+    private static final Duration TOKEN_WAIT_MAX = Duration.ofMillis(500);
+
     private final PeerId self;
-    private final Transport transport;
+    private final Callers callers;
     private final Function<PeerId, Optional<Address>> addresses;
     private final Supplier<List<PeerId>> peers;
     private final AtomicInteger turn = new AtomicInteger();
@@ -49,18 +53,15 @@ public final class LeaderRoute implements Route {
     /**
      * Makes a route without a ledger.
      *
-     * @param peers the known nodes but for this one, for a node that does not know who leads
+     * @param peers whom to ask if it is not known who leads
      */
     public LeaderRoute(
-            PeerId self,
-            Transport transport,
-            Function<PeerId, Optional<Address>> addresses,
-            Supplier<List<PeerId>> peers) {
+            PeerId self, Callers callers, Function<PeerId, Optional<Address>> addresses, Supplier<List<PeerId>> peers) {
         this.self = self;
-        this.transport = transport;
+        this.callers = callers;
         this.addresses = addresses;
         this.peers = peers;
-        transport.onRequest(SUBJECT, this::onPropose);
+        callers.serve(SUBJECT, this::onPropose);
     }
 
     /** Tells the route that this node has a ledger now. */
@@ -100,10 +101,10 @@ public final class LeaderRoute implements Route {
     }
 
     @Override
-    public CompletableFuture<List<Answer>> deliver(byte[] items, Duration atMost) {
+    public CompletableFuture<List<Answer>> deliver(byte[] items, BearerToken token, Duration atMost) {
         Ledger own = ledger();
         if (own != null && own.isLeader()) {
-            return own.propose(items);
+            return propose(own, callers.ownCertificate(), token, items);
         }
         Ledger voting = voting();
         PeerId target = voting == null ? leaderOrNext() : voting.leader().orElse(null);
@@ -113,11 +114,23 @@ public final class LeaderRoute implements Route {
             confirmed = null;
             return CompletableFuture.failedFuture(new NotLeaderException(null));
         }
-        return transport
-                .request(address.get(), SUBJECT, items, atMost)
+        return callers.deliver(address.get(), SUBJECT, token, items, atMost)
                 .thenApply(AnswersCodec::decode)
                 .whenComplete((answers, failure) -> learn(target, failure))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(translated(failure)));
+    }
+
+    private CompletableFuture<List<Answer>> propose(Ledger own, String certificate, BearerToken token, byte[] items) {
+        return callers.proveWithin(certificate, token, TOKEN_WAIT_MAX)
+                .thenCompose(caller -> own.propose(caller, items));
+    }
+
+    /** Sends a request to whoever leads, which may be this node; see {@link Callers#request}. */
+    public CompletableFuture<byte[]> ask(String subject, BearerToken token, byte[] payload, Duration atMost) {
+        return leader().flatMap(addresses)
+                .map(address -> callers.request(address, subject, token, payload, atMost))
+                .orElseGet(() ->
+                        CompletableFuture.failedFuture(new NoQuorumException("no leader is known; try again", null)));
     }
 
     private @Nullable PeerId leaderOrNext() {
@@ -132,8 +145,10 @@ public final class LeaderRoute implements Route {
     /** What is said to be led by the one that was asked, or by this node, is old: to believe it would be to go round for ever. */
     private void learn(PeerId asked, @Nullable Throwable failure) {
         Throwable cause = cause(failure);
-        confirmed = cause == null ? asked : null;
-        if (cause == null) {
+        boolean leads =
+                cause == null || cause instanceof InvalidTokenException || cause instanceof TokenPendingException;
+        confirmed = leads ? asked : null;
+        if (leads) {
             hint = asked;
         } else if (cause instanceof NotLeaderException notLeader) {
             hint = notLeader
@@ -161,16 +176,18 @@ public final class LeaderRoute implements Route {
         return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 
-    private CompletableFuture<byte[]> onPropose(Hello from, byte[] items) {
+    private CompletableFuture<byte[]> onPropose(Hello from, BearerToken token, byte[] items) {
         Ledger own = ledger();
-        if (own == null) {
-            return CompletableFuture.completedFuture(AnswersCodec.encodeNotLeader(Optional.ofNullable(hint)));
+        if (own == null || (token.isPresent() && !own.isLeader())) {
+            return CompletableFuture.completedFuture(AnswersCodec.encodeNotLeader(leader()));
         }
-        return own.propose(items).thenApply(AnswersCodec::encode).exceptionallyCompose(failure -> {
-            Throwable cause = cause(failure);
-            return cause instanceof NotLeaderException
-                    ? CompletableFuture.completedFuture(AnswersCodec.encodeNotLeader(leader()))
-                    : CompletableFuture.failedFuture(cause);
-        });
+        return propose(own, from.certificate(), token, items)
+                .thenApply(AnswersCodec::encode)
+                .exceptionallyCompose(failure -> {
+                    Throwable cause = cause(failure);
+                    return cause instanceof NotLeaderException
+                            ? CompletableFuture.completedFuture(AnswersCodec.encodeNotLeader(leader()))
+                            : CompletableFuture.failedFuture(cause);
+                });
     }
 }

@@ -1,5 +1,6 @@
 package dev.confab.internal.write;
 
+import dev.confab.access.InvalidTokenException;
 import dev.confab.gossip.wire.Head;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.raft.Answer;
@@ -20,6 +21,7 @@ final class PendingCommand {
     private static final int ITEM_OVERHEAD_BYTES = 6;
 
     private final CompletableFuture<Answer> answer = new CompletableFuture<>();
+    private final BearerToken token;
     private final LongSupplier newSequence;
     private final long sinceNanos;
     private final long patienceNanos;
@@ -29,8 +31,9 @@ final class PendingCommand {
     private boolean mayBeTaken;
     private @Nullable Throwable lastFailure;
 
-    PendingCommand(Request request, long sinceNanos, long patienceNanos, LongSupplier newSequence) {
+    PendingCommand(Request request, BearerToken token, long sinceNanos, long patienceNanos, LongSupplier newSequence) {
         this.request = request;
+        this.token = token;
         this.encoded = RequestCodec.encode(request);
         this.sinceNanos = sinceNanos;
         this.patienceNanos = patienceNanos;
@@ -39,6 +42,10 @@ final class PendingCommand {
 
     CompletableFuture<Answer> answer() {
         return answer;
+    }
+
+    BearerToken token() {
+        return token;
     }
 
     /** The node that makes it. */
@@ -127,6 +134,16 @@ final class PendingCommand {
             fail("it was sent more than once and is older than what the ledger remembers");
         } else {
             answer.complete(last);
+        }
+    }
+
+    /** An earlier attempt may have been committed while the token was still valid. */
+    void refuse(InvalidTokenException refusal) {
+        if (mayBeTaken) {
+            lastFailure = refusal;
+            fail("its answer was lost, and now " + refusal.getMessage());
+        } else {
+            answer.completeExceptionally(refusal);
         }
     }
 

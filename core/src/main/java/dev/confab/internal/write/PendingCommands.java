@@ -55,7 +55,16 @@ final class PendingCommands {
         return Optional.ofNullable(pendingCommands.peekFirst()).filter(first -> first.isSlow(nowNanos));
     }
 
-    /** Takes what fits into one batch; a command that comes in parts travels alone, a part at a time. */
+    /** Lets the commands without a token go first; within each kind the order stays. */
+    void putTokensLast() {
+        List<PendingCommand> withToken = pendingCommands.stream()
+                .filter(each -> each.token().isPresent())
+                .toList();
+        pendingCommands.removeIf(each -> each.token().isPresent());
+        pendingCommands.addAll(withToken);
+    }
+
+    /** Takes what fits into one batch, which has one token; a command that comes in parts travels alone, a part at a time. */
     List<PendingCommand> takeBatch() {
         List<PendingCommand> batch = new ArrayList<>();
         int batchBytes = 0;
@@ -63,7 +72,10 @@ final class PendingCommands {
             PendingCommand pendingCommand = pendingCommands.getFirst();
             if (!pendingCommand.isDone()) {
                 batchBytes += pendingCommand.itemBytes();
-                if (!batch.isEmpty() && (pendingCommand.isLarge() || batchBytes > CommandBatcher.BATCH_BYTES)) {
+                if (!batch.isEmpty()
+                        && (pendingCommand.isLarge()
+                                || batchBytes > CommandBatcher.BATCH_BYTES
+                                || !pendingCommand.token().equals(batch.get(0).token()))) {
                     break;
                 }
                 batch.add(pendingCommand);

@@ -17,10 +17,10 @@ public interface Route {
      * Hands a batch to the leader.
      *
      * @param atMost how long to wait for its answer
-     * @return a future of one answer per item; it fails with {@link NotTakenException} or {@link NotLeaderException} if the
-     *     batch was surely not taken, and with anything else if it may have been
+     * @return a future of one answer per item; it fails with {@link NotTakenException}, {@link NotLeaderException}, {@link
+     *     TokenPendingException} or an {@code InvalidTokenException} if the batch was surely not taken, and with anything else if it may have been
      */
-    CompletableFuture<List<Answer>> deliver(byte[] items, Duration atMost);
+    CompletableFuture<List<Answer>> deliver(byte[] items, BearerToken token, Duration atMost);
 
     /** Who leads, as far as is known; when it changes, an answer of the one before need not be waited for. */
     default Optional<PeerId> leader() {

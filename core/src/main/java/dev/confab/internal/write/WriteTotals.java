@@ -1,5 +1,7 @@
 package dev.confab.internal.write;
 
+import dev.confab.access.InvalidTokenException;
+import dev.confab.access.PermissionDeniedException;
 import dev.confab.internal.concurrent.CallTotals;
 import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.InvalidValueException;
@@ -28,6 +30,8 @@ public final class WriteTotals {
         INVALID,
         /** It exceeded a limit. */
         LIMIT,
+        /** No grant allowed it, or its token was refused. */
+        DENIED,
         NO_QUORUM,
         INDETERMINATE,
         /** The node was closed, or something else went wrong. */
@@ -44,6 +48,9 @@ public final class WriteTotals {
             }
             if (failure instanceof LimitExceededException) {
                 return LIMIT;
+            }
+            if (failure instanceof PermissionDeniedException || failure instanceof InvalidTokenException) {
+                return DENIED;
             }
             if (failure instanceof NoQuorumException) {
                 return NO_QUORUM;

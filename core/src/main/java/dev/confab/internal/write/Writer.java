@@ -62,16 +62,22 @@ public final class Writer {
         this.shown = shown;
     }
 
-    /** Returns a future that completes on threads of this node, for its own steps only; see {@link ApplicationCalls}. */
+    /** As {@link #write(Requester, Command, Duration)}, without a token. */
     public CompletableFuture<Outcome> write(String author, String reason, Command command, Duration deadline) {
+        return write(new Requester(author, reason), command, deadline);
+    }
+
+    /** Returns a future that completes on threads of this node, for its own steps only; see {@link ApplicationCalls}. */
+    public CompletableFuture<Outcome> write(Requester by, Command command, Duration deadline) {
         Optional<RuntimeException> unsupported =
                 unsupported(command, replica.state().settings());
         if (unsupported.isPresent()) {
             return CompletableFuture.failedFuture(unsupported.get());
         }
-        Cause cause = new Cause(author, replica.node().name(), reason);
+        Cause cause = new Cause(by.author(), replica.node().name(), by.reason());
         Written written = new Written(nanoTime.getAsLong() + deadline.toNanos());
-        CompletableFuture<Answer> answered = commandSender.submit(cause, command, deadline); // throws for bad texts
+        CompletableFuture<Answer> answered =
+                commandSender.submit(cause, by.token(), command, deadline); // throws for bad texts
         open.add(written);
         answered.whenComplete((answer, failure) -> {
             if (answer == null) {
@@ -172,7 +178,7 @@ public final class Writer {
         } else if (decision instanceof Decision.Refused refused) {
             fail(written, refused.toException());
         } else if (decision instanceof Decision.Invalid invalid) {
-            fail(written, invalid.toException());
+            fail(written, invalid.toFailure());
         } else if (decision instanceof Decision.Denied denied) {
             fail(written, denied.toException());
         } else if (decision instanceof Decision.Unchecked) {

@@ -41,6 +41,7 @@ import dev.confab.internal.replica.ReplicaLimits;
 import dev.confab.internal.state.Limits;
 import dev.confab.internal.state.State;
 import dev.confab.internal.watch.ListenerRegistry;
+import dev.confab.internal.write.Callers;
 import dev.confab.internal.write.LeaderRoute;
 import dev.confab.testing.CommitHistory;
 import java.nio.file.Files;
@@ -140,6 +141,7 @@ final class VoterLifecycleTest {
                 failure -> {},
                 refused -> {},
                 () -> {});
+        Callers callers = new Callers(transport, token -> new CompletableFuture<>(), (task, delay) -> {});
         NodeContext context = new NodeContext(
                 options(),
                 Clock.systemUTC(),
@@ -147,7 +149,8 @@ final class VoterLifecycleTest {
                 directory,
                 transport,
                 gossip,
-                new LeaderRoute(SELF, transport, gossip::addressOf, List::of),
+                callers,
+                new LeaderRoute(SELF, callers, gossip::addressOf, List::of),
                 replica,
                 new PeerProgress(),
                 new Readiness("a", new PeerRejections(System::nanoTime)),

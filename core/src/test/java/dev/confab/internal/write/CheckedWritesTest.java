@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 /** A node whose writes can be held up on their way, and another whose writes cannot, over one ledger. */
 final class CheckedWritesTest {
 
+    private static final Requester ALICE = new Requester("alice", "");
     private static final PeerId NODE = PeerId.of("node");
     private static final Duration LONG = Duration.ofSeconds(20);
     private static final String RULES = SystemNamespaces.schema("app");
@@ -50,7 +51,7 @@ final class CheckedWritesTest {
     private final Replica replica = new Replica(NODE, State.EMPTY, ReplicaLimits.DEFAULT);
     private final MemoryLedger ledger = new MemoryLedger(NODE, Clock.systemUTC(), threads.loop(), new Listening());
     private final AtomicInteger sent = new AtomicInteger();
-    private final CommandSender other = commandSender(2, (items, atMost) -> ledger.propose(items));
+    private final CommandSender other = commandSender(2, (items, token, atMost) -> ledger.propose(items));
     private final CommandSender commandSender = commandSender(1, this::held);
     private final Writer writer = new Writer(
             commandSender,
@@ -68,7 +69,7 @@ final class CheckedWritesTest {
         return new CommandSender(route, origin, () -> replica.state().head(), System::nanoTime, Runnable::run);
     }
 
-    private CompletableFuture<List<Answer>> held(byte[] items, Duration atMost) {
+    private CompletableFuture<List<Answer>> held(byte[] items, BearerToken token, Duration atMost) {
         sent.incrementAndGet();
         return gate.thenCompose(open -> ledger.propose(items));
     }
@@ -124,8 +125,7 @@ final class CheckedWritesTest {
         rule("age", "type=integer");
 
         assertThatThrownBy(() -> get(writes.write(
-                        "alice",
-                        "",
+                        new Requester("alice", ""),
                         new Command.Update(List.of(), List.of(value("name", "Ann"), value("age", "x")), false),
                         LONG)))
                 .hasCauseInstanceOf(InvalidValueException.class)
@@ -177,7 +177,7 @@ final class CheckedWritesTest {
         elsewhere(update(value("name", "ann")));
         gate = new CompletableFuture<>();
         CompletableFuture<Outcome> written =
-                writes.write("alice", "", update(new Operation.Put(RULES, "n*", "regex=[a-z]+")), LONG);
+                writes.write(ALICE, update(new Operation.Put(RULES, "n*", "regex=[a-z]+")), LONG);
         elsewhere(update(value("name", "Bob")));
         gate.complete(null);
 
@@ -192,11 +192,11 @@ final class CheckedWritesTest {
         rule("name", "regex=[a-z]+");
         rule("x", "regex=[0-9]"); // so that the import was looked at by these rules
         Command same = Command.Assign.of("app", ImportMode.MERGE, Map.of("name", "Bob", "x", "1"));
-        assertThat(get(writes.write("alice", "", same, LONG))).isInstanceOf(Outcome.Committed.class);
+        assertThat(get(writes.write(ALICE, same, LONG))).isInstanceOf(Outcome.Committed.class);
 
         gate = new CompletableFuture<>();
         Command again = Command.Assign.of("app", ImportMode.MERGE, Map.of("name", "Bob", "x", "2"));
-        CompletableFuture<Outcome> written = writes.write("alice", "", again, LONG);
+        CompletableFuture<Outcome> written = writes.write(ALICE, again, LONG);
         elsewhere(new Command.Checked(update(value("name", "ann")), List.of(look(RULES)), false));
         gate.complete(null);
 
@@ -221,7 +221,7 @@ final class CheckedWritesTest {
         isCutOff = true;
         rule("name", "regex=[a-z]+");
 
-        assertThatThrownBy(() -> get(writes.write("alice", "", update(value("name", "ann")), Duration.ofMillis(300))))
+        assertThatThrownBy(() -> get(writes.write(ALICE, update(value("name", "ann")), Duration.ofMillis(300))))
                 .hasCauseInstanceOf(NoQuorumException.class)
                 .hasMessageContaining("nothing was written");
     }
@@ -232,11 +232,10 @@ final class CheckedWritesTest {
         Command fits = update(new Operation.Put(RULES, "name", "regex=[a-z]+"));
         Command isNone = update(new Operation.Put(RULES, "name", "regex=[a-z"));
 
-        assertThatThrownBy(() -> get(writes.write("alice", "", fits, LONG)))
+        assertThatThrownBy(() -> get(writes.write(ALICE, fits, LONG))).hasCauseInstanceOf(InvalidValueException.class);
+        assertThatThrownBy(() -> get(writes.write(ALICE, new Command.Checked(isNone, List.of(), true), LONG)))
                 .hasCauseInstanceOf(InvalidValueException.class);
-        assertThatThrownBy(() -> get(writes.write("alice", "", new Command.Checked(isNone, List.of(), true), LONG)))
-                .hasCauseInstanceOf(InvalidValueException.class);
-        assertThat(get(writes.write("alice", "", new Command.Checked(fits, List.of(), true), LONG)))
+        assertThat(get(writes.write(ALICE, new Command.Checked(fits, List.of(), true), LONG)))
                 .isInstanceOf(Outcome.Committed.class);
         assertThat(writes.breaches("app").listed()).extracting(Violation::key).containsExactly("name");
     }
@@ -264,7 +263,7 @@ final class CheckedWritesTest {
         rule("json:age", "{}");
         gate = new CompletableFuture<>();
         CompletableFuture<Outcome> written =
-                writes.write("alice", "", update(new Operation.Put(RULES, "json:age", "{\"minimum\": 18}")), LONG);
+                writes.write(ALICE, update(new Operation.Put(RULES, "json:age", "{\"minimum\": 18}")), LONG);
         rule("age", "type=json json-schema=age");
         gate.complete(null);
 
@@ -280,7 +279,7 @@ final class CheckedWritesTest {
     }
 
     private CompletableFuture<Outcome> put(String key, String text) {
-        return writes.write("alice", "", update(value(key, text)), LONG);
+        return writes.write(ALICE, update(value(key, text)), LONG);
     }
 
     private void rule(String target, String text) {
@@ -289,8 +288,8 @@ final class CheckedWritesTest {
 
     /** Commits on the other node, whose way is never held up. */
     private Commit elsewhere(Command command) {
-        Answer answer =
-                other.submit(new Cause("bob", "other", ""), command, LONG).join();
+        Answer answer = other.submit(new Cause("bob", "other", ""), BearerToken.NONE, command, LONG)
+                .join();
         assertThat(answer.decision())
                 .isInstanceOfSatisfying(
                         Decision.Decided.class,

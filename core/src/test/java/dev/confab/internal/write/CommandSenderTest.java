@@ -3,6 +3,7 @@ package dev.confab.internal.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.access.InvalidTokenException;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Steppable;
@@ -34,8 +35,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,13 +49,16 @@ final class CommandSenderTest {
 
     private static final Duration DEADLINE = Duration.ofSeconds(5);
 
+    private static final BearerToken ALICE = new BearerToken("alice");
+    private static final BearerToken BOB = new BearerToken("bob");
+
     private final StateMachine machine = new StateMachine();
     private final Deque<Sent> sent = new ArrayDeque<>();
     private final Route route = new Route() {
         @Override
-        public CompletableFuture<List<Answer>> deliver(byte[] items, Duration atMost) {
+        public CompletableFuture<List<Answer>> deliver(byte[] items, BearerToken token, Duration atMost) {
             patience = atMost;
-            return CommandSenderTest.this.deliver(items);
+            return CommandSenderTest.this.deliver(items, token);
         }
 
         @Override
@@ -67,7 +73,7 @@ final class CommandSenderTest {
             new CommandSender(route, 1, () -> machine.state().head(), () -> nanos(), Runnable::run);
     private long now = 1_000;
 
-    private record Sent(byte[] items, CompletableFuture<List<Answer>> answers) {}
+    private record Sent(byte[] items, BearerToken token, CompletableFuture<List<Answer>> answers) {}
 
     @BeforeEach
     void found() {
@@ -223,7 +229,7 @@ final class CommandSenderTest {
     @ValueSource(booleans = {true, false})
     void shouldLengthenTheAttemptsOfOneWriteUpToALimit(boolean isKnown) {
         isLeaderKnown = isKnown;
-        commandSender.submit(new Cause("a", "a", ""), new Command.Sync(), Duration.ofHours(1));
+        commandSender.submit(new Cause("a", "a", ""), BearerToken.NONE, new Command.Sync(), Duration.ofHours(1));
 
         for (int attempt = 0; attempt < 20; attempt++) {
             now += patience.toNanos();
@@ -234,7 +240,7 @@ final class CommandSenderTest {
 
         carryOut(sent.remove());
         assertThat(sent).isEmpty();
-        commandSender.submit(new Cause("a", "a", ""), new Command.Sync(), Duration.ofHours(1));
+        commandSender.submit(new Cause("a", "a", ""), BearerToken.NONE, new Command.Sync(), Duration.ofHours(1));
         assertThat(patience).as("the next write").isLessThanOrEqualTo(CommandSender.SLOW_ATTEMPT_MAX);
     }
 
@@ -393,17 +399,96 @@ final class CommandSenderTest {
         assertThatThrownBy(submit("c")::join).hasCauseInstanceOf(ClosedException.class);
     }
 
+    @Test
+    void shouldSendEachCommandWithItsOwnTokenInItsOrder() {
+        Random random = new Random(28);
+        List<BearerToken> tokens = List.of(BearerToken.NONE, ALICE, BOB);
+        List<BearerToken> given = new ArrayList<>();
+        for (int i = 0; i < 300; i++) {
+            given.add(tokens.get(random.nextInt(tokens.size())));
+            submit("key-" + i, given.get(i));
+        }
+
+        List<BearerToken> carried = new ArrayList<>();
+        while (!sent.isEmpty()) {
+            Sent batch = sent.remove();
+            items(batch).forEach(item -> carried.add(batch.token()));
+            carryOut(batch);
+        }
+
+        assertThat(carried).isEqualTo(given);
+    }
+
+    @Test
+    void shouldFailOnlyTheCommandsOfARefusedToken() {
+        CompletableFuture<Answer> refused = submit("a", ALICE);
+        CompletableFuture<Answer> other = submit("b", BOB);
+
+        sent.remove().answers().completeExceptionally(new InvalidTokenException("the token has expired"));
+        carryOutAll();
+
+        assertThat(refused)
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withCauseInstanceOf(InvalidTokenException.class);
+        assertThat(other).isCompleted();
+    }
+
+    @Test
+    void shouldNotClaimThatNothingWasWrittenIfATokenExpiresBeforeTheRetry() {
+        CompletableFuture<Answer> put = submit("a", ALICE);
+        apply(sent.remove());
+        tick(CommandSender.ATTEMPT_MAX.plusMillis(1));
+
+        sent.remove().answers().completeExceptionally(new InvalidTokenException("the token has expired"));
+
+        assertThat(put)
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withCauseInstanceOf(IndeterminateWriteException.class);
+    }
+
+    @Test
+    void shouldLetCommandsWithoutATokenPassWhileAnIssuerIsSlow() {
+        CompletableFuture<Answer> first = submit("a", ALICE);
+        CompletableFuture<Answer> second = submit("b", BOB);
+        CompletableFuture<Answer> byCertificate = submit("c");
+
+        sent.remove().answers().completeExceptionally(new TokenPendingException());
+        tick(Duration.ofMillis(20));
+        carryOutAll();
+
+        assertThat(Stream.of(byCertificate, first, second)
+                        .map(put -> put.join().decision().revision()))
+                .isSorted();
+    }
+
+    @Test
+    void shouldSayThatNothingWasWrittenIfAnIssuerStaysSlow() {
+        CompletableFuture<Answer> put = submit("a", ALICE);
+
+        sent.remove().answers().completeExceptionally(new TokenPendingException());
+        tick(DEADLINE);
+
+        assertThat(put).failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(NoQuorumException.class);
+    }
+
+    private CompletableFuture<Answer> submit(String key, BearerToken token) {
+        return commandSender.submit(
+                new Cause("tester", "node-1", ""), token, LedgerFixtures.putting(key, "value"), DEADLINE);
+    }
+
     private CompletableFuture<Answer> submit(String key) {
         return submit(LedgerFixtures.putting(key, "value"));
     }
 
     private CompletableFuture<Answer> submit(Command command) {
-        return commandSender.submit(new Cause("tester", "node-1", ""), command, DEADLINE);
+        return commandSender.submit(new Cause("tester", "node-1", ""), BearerToken.NONE, command, DEADLINE);
     }
 
-    private CompletableFuture<List<Answer>> deliver(byte[] items) {
+    private CompletableFuture<List<Answer>> deliver(byte[] items, BearerToken token) {
         CompletableFuture<List<Answer>> answers = new CompletableFuture<>();
-        sent.add(new Sent(items, answers));
+        sent.add(new Sent(items, token, answers));
         return answers;
     }
 

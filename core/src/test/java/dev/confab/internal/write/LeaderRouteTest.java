@@ -39,7 +39,7 @@ final class LeaderRouteTest {
         PeerId known = PeerId.of("a");
         route = new LeaderRoute(
                 PeerId.of("d"),
-                start("d"),
+                new Callers(start("d"), token -> new CompletableFuture<>(), (task, delay) -> {}),
                 peer -> Optional.of(other.advertised())
                         .filter(address -> !peer.name().equals("unknown")),
                 () -> List.of(known));
@@ -56,7 +56,7 @@ final class LeaderRouteTest {
     void shouldAskOthersOnAGuestThatNoLeaderSpeaksTo() {
         route.opened(new FakeLedger(FakeLedger.voting(0, "a", "b", "c")), SELF);
 
-        route.deliver(new byte[] {1}, Duration.ofSeconds(1));
+        route.deliver(new byte[] {1}, BearerToken.NONE, Duration.ofSeconds(1));
 
         await().untilAsserted(() -> assertThat(arrived).hasSize(1));
     }
@@ -66,7 +66,7 @@ final class LeaderRouteTest {
     void shouldAskOthersWhereItsFormerDiskVotes() {
         route.opened(new FakeLedger(FakeLedger.voting(4, "a", "b", "d")), new VoterId(SELF.node(), 99));
 
-        route.deliver(new byte[] {1}, Duration.ofSeconds(1));
+        route.deliver(new byte[] {1}, BearerToken.NONE, Duration.ofSeconds(1));
 
         await().untilAsserted(() -> assertThat(arrived).hasSize(1));
     }
@@ -76,9 +76,11 @@ final class LeaderRouteTest {
     void shouldNotTakeItselfForTheLeaderOnAnothersWord() {
         answer = redirectTo(SELF.node().name());
 
-        assertThat(route.deliver(new byte[] {1}, Duration.ofSeconds(1))).failsWithin(Duration.ofSeconds(5));
+        assertThat(route.deliver(new byte[] {1}, BearerToken.NONE, Duration.ofSeconds(1)))
+                .failsWithin(Duration.ofSeconds(5));
         assertThat(route.leader()).isEmpty();
-        assertThat(route.deliver(new byte[] {2}, Duration.ofSeconds(1))).failsWithin(Duration.ofSeconds(5));
+        assertThat(route.deliver(new byte[] {2}, BearerToken.NONE, Duration.ofSeconds(1)))
+                .failsWithin(Duration.ofSeconds(5));
 
         assertThat(arrived).hasSize(2);
     }
@@ -89,7 +91,8 @@ final class LeaderRouteTest {
         answer = redirectTo("unknown");
 
         for (int i = 0; i < 3; i++) {
-            assertThat(route.deliver(new byte[] {1}, Duration.ofSeconds(1))).failsWithin(Duration.ofSeconds(5));
+            assertThat(route.deliver(new byte[] {1}, BearerToken.NONE, Duration.ofSeconds(1)))
+                    .failsWithin(Duration.ofSeconds(5));
         }
 
         assertThat(arrived).hasSize(2);
@@ -99,7 +102,8 @@ final class LeaderRouteTest {
     void shouldNotReportALeaderThatItWasOnlyReferredTo() {
         answer = redirectTo("b");
 
-        assertThat(route.deliver(new byte[] {1}, Duration.ofSeconds(1))).failsWithin(Duration.ofSeconds(5));
+        assertThat(route.deliver(new byte[] {1}, BearerToken.NONE, Duration.ofSeconds(1)))
+                .failsWithin(Duration.ofSeconds(5));
 
         assertThat(route.leader()).contains(PeerId.of("b"));
         assertThat(route.confirmedLeader()).isEmpty();
@@ -118,7 +122,8 @@ final class LeaderRouteTest {
     void shouldAskNobodyOnAVoterWithoutALeader() {
         route.opened(new FakeLedger(FakeLedger.voting(4, "a", "b", "d")), SELF);
 
-        assertThat(route.deliver(new byte[] {1}, Duration.ofSeconds(1))).isCompletedExceptionally();
+        assertThat(route.deliver(new byte[] {1}, BearerToken.NONE, Duration.ofSeconds(1)))
+                .isCompletedExceptionally();
 
         assertThat(arrived).isEmpty();
     }

@@ -44,7 +44,7 @@ final class WriterTest {
     private final List<Commit> brought = new CopyOnWriteArrayList<>();
     private final CompletableFuture<List<Answer>> answers = new CompletableFuture<>();
     private final CommandSender commandSender = new CommandSender(
-            (items, atMost) -> answers, 1, () -> replica.state().head(), System::nanoTime, Runnable::run);
+            (items, token, atMost) -> answers, 1, () -> replica.state().head(), System::nanoTime, Runnable::run);
     private CompletableFuture<Void> settings = CompletableFuture.completedFuture(null);
     private final Writer writer =
             new Writer(commandSender, replica, new Supply(), threads, System::nanoTime, revision -> settings);

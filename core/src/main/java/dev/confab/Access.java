@@ -1,0 +1,140 @@
+package dev.confab;
+
+import dev.confab.access.AccessMode;
+import dev.confab.access.Denial;
+import dev.confab.access.Grant;
+import dev.confab.access.Permission;
+import dev.confab.access.Revocation;
+import dev.confab.access.Right;
+import dev.confab.internal.node.Node;
+import dev.confab.internal.permissions.Permissions;
+import dev.confab.internal.state.Command;
+import dev.confab.internal.state.access.Grants;
+import dev.confab.internal.state.access.Ongoing;
+import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.write.Requester;
+import dev.confab.model.Outcome;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Who may change what in this cluster. It needs TLS with {@linkplain dev.confab.gossip.transport.Tls#voters the voters' certificates
+ * named}. A voter's certificate administers everything, so the first grant is made on a voter.
+ *
+ * <p>Each change is a commit. Its future fails as those of {@link ConfigMap} do; with a {@link dev.confab.access.PermissionDeniedException}
+ * if the caller lacks {@link Right#ADMIN} for it, in every mode; and with a {@link dev.confab.model.RulesUpgradeRequiredException} until an
+ * upgraded cluster has the rules for grants. Immutable.
+ */
+public final class Access {
+
+    private final WriteContext context;
+    private final Node node;
+    private final Permissions permissions;
+
+    Access(WriteContext context) {
+        this.context = context;
+        this.node = context.node();
+        this.permissions = node.permissions();
+    }
+
+    /** Returns this, giving that reason with each change. */
+    public Access because(String reason) {
+        return new Access(context.because(reason));
+    }
+
+    /**
+     * Gives the principal that right in the namespace and all below it, in place of its present grant for this namespace.
+     *
+     * @throws IllegalArgumentException if principal or namespace are not as {@link Grant} describes them
+     */
+    public CompletableFuture<Outcome> grant(String principal, String namespace, Right right) {
+        Command grant = Grants.grant(new Grant(principal, namespace, Objects.requireNonNull(right, "right")));
+        return context.answer(by -> write(by, grant));
+    }
+
+    /**
+     * Removes the principal's grant for exactly that namespace. No later write is allowed by it.
+     *
+     * @return a future that also tells what the principal may still do, and what goes on
+     * @throws IllegalArgumentException as {@link #grant}
+     */
+    public CompletableFuture<Revocation> revoke(String principal, String namespace) {
+        Command revoke = Grants.revoke(principal, namespace);
+        return node.calls()
+                .answer(
+                        () -> context.request(by -> write(by, revoke)),
+                        outcome -> revocation(outcome, principal, namespace));
+    }
+
+    private Revocation revocation(Outcome outcome, String principal, String namespace) {
+        Ongoing ongoing = Ongoing.under(node.replica().state(), namespace);
+        return new Revocation(
+                outcome,
+                permissions.grants().all().stream()
+                        .filter(grant -> grant.principal().equals(principal))
+                        .filter(grant -> Grants.covers(grant.namespace(), namespace)
+                                || Grants.covers(namespace, grant.namespace()))
+                        .toList(),
+                ongoing.pending(),
+                ongoing.rollouts().stream().map(RolloutRecord::id).toList());
+    }
+
+    /** Allows everything, and counts in {@link #denials} what would be denied. Needs {@link Right#ADMIN} on everything. */
+    public CompletableFuture<Outcome> observe() {
+        return context.answer(by -> write(by, Grants.setMode(AccessMode.OBSERVING)));
+    }
+
+    /**
+     * Denies what no grant allows. Needs {@link Right#ADMIN} on everything. The future fails with an {@link IllegalStateException} unless all
+     * voters answer and have the same {@code Tls.voters} and {@code tokens}.
+     */
+    public CompletableFuture<Outcome> enforce() {
+        return context.answer(by -> permissions
+                .requireEqualVoters(context.deadline())
+                .thenCompose(equal -> write(by, Grants.setMode(AccessMode.ENFORCING))));
+    }
+
+    /** Allows everything, as in a new cluster; the grants are kept. Needs {@link Right#ADMIN} on everything. */
+    public CompletableFuture<Outcome> turnOff() {
+        return context.answer(by -> write(by, Grants.setMode(AccessMode.OFF)));
+    }
+
+    /** The mode, as far as this node knows. */
+    public AccessMode mode() {
+        return permissions.grants().mode();
+    }
+
+    /** All grants that this node knows, sorted by namespace and principal. */
+    public List<Grant> grants() {
+        return permissions.grants().all();
+    }
+
+    /**
+     * What the principal may do in that namespace, and why, as far as this node knows.
+     *
+     * @throws IllegalArgumentException as {@link #grant}
+     */
+    public Permission explain(String principal, String namespace) {
+        return permissions.explain(principal, namespace);
+    }
+
+    /** Asks the leader what it has denied, or would have, since it started; the latest first. */
+    public CompletableFuture<List<Denial>> denials() {
+        return node.calls().answer(() -> permissions.denials(context.deadline()));
+    }
+
+    /** Asks the leader who the caller is: the token's user and then all its groups, else the node's certificate. Empty without TLS. */
+    public CompletableFuture<List<String>> principals() {
+        return context.answer(by -> permissions.principals(by.token(), context.deadline()));
+    }
+
+    private CompletableFuture<Outcome> write(Requester by, Command command) {
+        return permissions.ifSupported(context.deadline(), () -> node.write(by, command, context.deadline()));
+    }
+
+    @Override
+    public String toString() {
+        return "Access[" + mode() + "]";
+    }
+}

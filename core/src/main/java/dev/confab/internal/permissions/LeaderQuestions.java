@@ -1,0 +1,119 @@
+package dev.confab.internal.permissions;
+
+import dev.confab.access.Denial;
+import dev.confab.access.Right;
+import dev.confab.internal.gossip.transport.Hello;
+import dev.confab.internal.gossip.wire.UnknownMessageException;
+import dev.confab.internal.gossip.wire.WireReader;
+import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.raft.Ledger;
+import dev.confab.internal.raft.VoterId;
+import dev.confab.internal.voters.NodeContext;
+import dev.confab.internal.voters.VoterLifecycle;
+import dev.confab.internal.write.BearerToken;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Asks the leader what only it knows about permissions, and answers on the leader. Any member may ask. Thread-safe. */
+final class LeaderQuestions {
+
+    private static final String SUBJECT = "access.ask";
+    private static final int PRINCIPALS = 1;
+    private static final int DENIALS = 2;
+    private static final int OBJECTIONS = 3;
+
+    /** The leader may wait for the keys of an issuer, or for the other voters. */
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
+
+    private final NodeContext context;
+    private final VoterLifecycle voting;
+    private final OptionsSurvey optionsSurvey;
+
+    LeaderQuestions(NodeContext context, VoterLifecycle voting, OptionsSurvey optionsSurvey) {
+        this.context = context;
+        this.voting = voting;
+        this.optionsSurvey = optionsSurvey;
+        context.callers().serve(SUBJECT, this::answer);
+    }
+
+    /** The principals that the leader sees in the token, else in this node's certificate. */
+    CompletableFuture<List<String>> principals(BearerToken token) {
+        return ask(PRINCIPALS, token).thenApply(LeaderQuestions::readTexts);
+    }
+
+    CompletableFuture<List<Denial>> denials() {
+        return ask(DENIALS, BearerToken.NONE)
+                .thenApply(reader -> reader.readList(reader.remaining(), () -> readDenial(reader)));
+    }
+
+    /** See {@link OptionsSurvey#objection}. */
+    CompletableFuture<List<String>> objectionsToEnforcing() {
+        return ask(OBJECTIONS, BearerToken.NONE).thenApply(LeaderQuestions::readTexts);
+    }
+
+    private CompletableFuture<WireReader> ask(int question, BearerToken token) {
+        byte[] payload = WireWriter.create().writeByte(question).toBytes();
+        return context.route().ask(SUBJECT, token, payload, ANSWER_MAX).thenApply(WireReader::of);
+    }
+
+    private CompletableFuture<byte[]> answer(Hello from, BearerToken token, byte[] payload) {
+        Ledger own = voting.ledger();
+        if (own == null || !own.isLeader()) {
+            return CompletableFuture.failedFuture(new IllegalStateException("the leader has changed; ask again"));
+        }
+        int question = WireReader.of(payload).readByte();
+        return switch (question) {
+            case PRINCIPALS ->
+                context.callers()
+                        .prove(from.certificate(), token)
+                        .thenApply(caller -> encodeTexts(caller.principals()));
+            case DENIALS -> CompletableFuture.completedFuture(encodeDenials(own.denials()));
+            case OBJECTIONS ->
+                optionsSurvey
+                        .objection(own.voters().voting().stream()
+                                .map(VoterId::node)
+                                .toList())
+                        .thenApply(objection -> encodeTexts(objection.stream().toList()));
+            default -> throw new UnknownMessageException("questions about permissions of kind " + question);
+        };
+    }
+
+    private static byte[] encodeTexts(List<String> texts) {
+        WireWriter writer = WireWriter.create().writeCount(texts.size());
+        texts.forEach(writer::writeString);
+        return writer.toBytes();
+    }
+
+    private static List<String> readTexts(WireReader reader) {
+        return reader.readList(reader.remaining(), () -> readText(reader));
+    }
+
+    private static String readText(WireReader reader) {
+        return reader.readString(reader.remaining());
+    }
+
+    private static byte[] encodeDenials(List<Denial> denials) {
+        WireWriter writer = WireWriter.create().writeCount(denials.size());
+        for (Denial denial : denials) {
+            writer.writeString(denial.principal())
+                    .writeString(denial.namespace())
+                    .writeString(denial.right().name())
+                    .writeBoolean(denial.isEnforced())
+                    .writeVarLong(denial.count())
+                    .writeVarLong(denial.last().toEpochMilli());
+        }
+        return writer.toBytes();
+    }
+
+    private static Denial readDenial(WireReader reader) {
+        return new Denial(
+                readText(reader),
+                readText(reader),
+                Right.valueOf(readText(reader)),
+                reader.readBoolean(),
+                reader.readVarLong(),
+                Instant.ofEpochMilli(reader.readVarLong()));
+    }
+}

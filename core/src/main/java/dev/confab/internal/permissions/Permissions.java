@@ -1,0 +1,126 @@
+package dev.confab.internal.permissions;
+
+import dev.confab.access.AccessMode;
+import dev.confab.access.Denial;
+import dev.confab.access.Grant;
+import dev.confab.access.Permission;
+import dev.confab.internal.gossip.transport.VoterNames;
+import dev.confab.internal.local.PendingFutures;
+import dev.confab.internal.state.Command;
+import dev.confab.internal.state.Rules;
+import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.state.access.GrantNames;
+import dev.confab.internal.state.access.Grants;
+import dev.confab.internal.token.TokenVerifier;
+import dev.confab.internal.voters.NodeContext;
+import dev.confab.internal.voters.VoterLifecycle;
+import dev.confab.internal.write.BearerToken;
+import dev.confab.internal.write.Writer;
+import dev.confab.model.RulesUpgradeRequiredException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** A node's part in permissions. Each question first finds the leader and catches up, within the deadline. Thread-safe. */
+public final class Permissions {
+
+    private final NodeContext context;
+    private final Writer writer;
+    private final TokenVerifier verifier;
+    private final LeaderQuestions leader;
+    private final PendingFutures pending = new PendingFutures();
+
+    public Permissions(NodeContext context, VoterLifecycle voting, Writer writer, TokenVerifier verifier) {
+        this.context = context;
+        this.writer = writer;
+        this.verifier = verifier;
+        this.leader = new LeaderQuestions(
+                context, voting, new OptionsSurvey(context.gossip(), context.transport(), verifier.description()));
+    }
+
+    /** The grants as this node has them. */
+    public Grants grants() {
+        return Grants.of(context.replica().state());
+    }
+
+    /** The certificates that may vote, as this node was told. */
+    public VoterNames voters() {
+        return context.transport().voters();
+    }
+
+    /** Who this node is without a token. */
+    public Caller self() {
+        return context.callers().ofCertificate(context.callers().ownCertificate());
+    }
+
+    /** Throws an {@link IllegalArgumentException} if no grant could name the principal or the namespace. */
+    public Permission explain(String principal, String namespace) {
+        int colon = GrantNames.requirePrincipal(principal).indexOf(':');
+        String kind = principal.substring(0, colon + 1);
+        String groupKind = kind.replaceFirst("^user", "group");
+        Grants grants = grants();
+        List<Grant> covering = grants.covering(GrantNames.requireNamespace(namespace));
+        return new Permission(
+                principal,
+                namespace,
+                grants.mode(),
+                kind.equals("cert:") && voters().includes(principal.substring(colon + 1)),
+                covering.stream()
+                        .filter(grant -> grant.principal().equals(principal))
+                        .toList(),
+                covering.stream()
+                        .filter(grant ->
+                                !groupKind.equals(kind) && grant.principal().startsWith(groupKind))
+                        .toList());
+    }
+
+    public CompletableFuture<List<String>> principals(BearerToken token, Duration deadline) {
+        return whenSupported(deadline, () -> leader.principals(token));
+    }
+
+    public CompletableFuture<List<Denial>> denials(Duration deadline) {
+        return whenSupported(deadline, leader::denials);
+    }
+
+    /** Returns a future that fails with an {@link IllegalStateException} unless all voters answer and have the same options. */
+    public CompletableFuture<Void> requireEqualVoters(Duration deadline) {
+        return whenSupported(deadline, leader::objectionsToEnforcing).thenAccept(objections -> {
+            if (!objections.isEmpty()) {
+                throw new IllegalStateException("the mode stays as it is: " + String.join("; ", objections)
+                        + ". Correct or start them, or take their votes, and try again");
+            }
+        });
+    }
+
+    /** Makes the call if the cluster's rules have grants; asks the leader only if they have none as far as this node knows. */
+    public <T> CompletableFuture<T> ifSupported(Duration deadline, Supplier<CompletableFuture<T>> call) {
+        return rules() >= Rules.GRANTS ? call.get() : whenSupported(deadline, call);
+    }
+
+    private <T> CompletableFuture<T> whenSupported(Duration deadline, Supplier<CompletableFuture<T>> call) {
+        return pending.of(writer.write(context.options().node().name(), "", new Command.Sync(), deadline)
+                .thenCompose(synced -> rules() >= Rules.GRANTS
+                        ? call.get()
+                        : CompletableFuture.failedFuture(new RulesUpgradeRequiredException(Rules.GRANTS, rules()))));
+    }
+
+    private int rules() {
+        return context.replica().state().settings().version();
+    }
+
+    /** What is wrong with this node's options or the keys of an issuer. */
+    public Optional<String> problem() {
+        return !voters().isSet() && grants().mode() == AccessMode.ENFORCING
+                ? Optional.of(
+                        "the cluster enforces grants, but this node believes every member, so any of them can forge changes for it;"
+                                + " start it with Tls.voters(...)")
+                : verifier.problem();
+    }
+
+    /** Fails what is still awaited. Idempotent. */
+    public void close() {
+        pending.close();
+    }
+}
