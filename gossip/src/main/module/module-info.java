@@ -7,7 +7,6 @@ module dev.confab.gossip {
     requires io.netty.handler;
     requires io.netty.resolver;
     requires io.netty.transport;
-    requires java.naming;
     requires org.slf4j;
     requires static transitive org.jspecify;
 

@@ -5,8 +5,6 @@ import dev.confab.internal.gossip.transport.VoterNames;
 import dev.confab.internal.gossip.transport.tls.TlsFiles;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * How connections are protected: TLS 1.3 by the JDK's own implementation, with a certificate on both sides. Whoever holds a
@@ -67,15 +65,11 @@ public final class Tls {
     /**
      * Returns this, for a node that believes only these certificates about what the cluster has agreed. Only they may found a cluster, vote
      * or recover, and they administer everything. A certificate's name is its first URI, else its first DNS name, else its common name.
-     * Give all nodes the same names.
+     * Host names count in lower case; there are no wildcards. Give all nodes the same names.
      *
-     * @throws IllegalArgumentException if there is no name, or one is blank
+     * @throws IllegalArgumentException unless there are 1 to 64 names, each by itself and without a prefix such as {@code CN=}
      */
     public Tls voters(String... certificateNames) {
-        if (certificateNames.length == 0 || Stream.of(certificateNames).anyMatch(String::isBlank)) {
-            throw new IllegalArgumentException(
-                    "voters must be one or more names of certificates, were " + List.of(certificateNames));
-        }
-        return new Tls(files, new VoterNames(new TreeSet<>(List.of(certificateNames))));
+        return new Tls(files, VoterNames.of(List.of(certificateNames)));
     }
 }

@@ -9,8 +9,10 @@ import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.gossip.membership.OutgoingMessage;
 import dev.confab.internal.gossip.transport.FailureText;
 import dev.confab.internal.gossip.transport.Hello;
+import dev.confab.internal.gossip.transport.VoterNames;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The formation on the line, and what it comes to. Confined to the node loop. */
 final class FormationEndpoint {
@@ -29,12 +31,23 @@ final class FormationEndpoint {
     }
 
     void open() {
+        checkCertificates();
         gossipMessenger.hear(MESSAGES, FormationCodec::decode, this::onMessage);
     }
 
     void onTick() {
+        checkCertificates();
         formation.onTick(gossipMessenger.nanoTime()).forEach(this::send);
         tellOutcome();
+    }
+
+    private void checkCertificates() {
+        if (formation.outcome() instanceof FormationOutcome.Undecided) {
+            formation.objectToFounding(gossipMessenger.voters().objectionToOwn(gossipMessenger.certificate()));
+            formation.askVoters(gossipMessenger.connected().voters().stream()
+                    .map(Hello::advertised)
+                    .toList());
+        }
     }
 
     /** It asks the others several times a second until it is decided. */
@@ -52,6 +65,10 @@ final class FormationEndpoint {
     }
 
     private void onMessage(Hello from, FormationMessage message) {
+        if (!(message instanceof FormationMessage.Probe)
+                && !gossipMessenger.voters().believes(from)) {
+            return;
+        }
         formation
                 .onMessage(from.advertised(), message, gossipMessenger.nanoTime())
                 .forEach(this::send);
@@ -69,8 +86,18 @@ final class FormationEndpoint {
         gossipMessenger
                 .sendTellingRefusal(out.to(), MESSAGES, FormationCodec.encode(out.message()))
                 .whenComplete((sent, failure) -> {
-                    String reason = failure == null ? null : FailureText.describe(failure);
+                    String reason = failure == null ? disbelief(out.to()) : FailureText.describe(failure);
                     gossipMessenger.run(() -> formation.onSent(out.to(), reason));
                 });
+    }
+
+    /** Why the answer from that address will not count; null if it will. */
+    private @Nullable String disbelief(Address asked) {
+        VoterNames voters = gossipMessenger.voters();
+        return gossipMessenger
+                .peerAt(asked)
+                .filter(peer -> !voters.believes(peer))
+                .map(voters::objection)
+                .orElse(null);
     }
 }

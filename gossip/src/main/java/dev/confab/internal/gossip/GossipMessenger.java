@@ -1,6 +1,7 @@
 package dev.confab.internal.gossip;
 
 import dev.confab.gossip.wire.Address;
+import dev.confab.internal.gossip.transport.ConnectedPeers;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.TransportException;
@@ -47,6 +48,16 @@ final class GossipMessenger {
     /** See {@link Transport#peerAt}. Thread-safe. */
     Optional<Hello> peerAt(Address to) {
         return transport.peerAt(to);
+    }
+
+    /** See {@link Transport#connected}. Thread-safe. */
+    ConnectedPeers connected() {
+        return transport.connected();
+    }
+
+    /** The name of this node's certificate. Thread-safe. */
+    String certificate() {
+        return transport.certificate();
     }
 
     /** Runs that on the node loop. Thread-safe. */

@@ -31,6 +31,7 @@ final class MembershipEndpoint {
     private static final String PROBES = "gossip.probes"; // of the same kind, in datagrams
 
     private final GossipMessenger gossipMessenger;
+    private final VoterProtection protection;
     private final Membership membership;
     private final MembershipEvents events;
     private final DatagramReachability datagrams = new DatagramReachability();
@@ -55,7 +56,9 @@ final class MembershipEndpoint {
             Random random,
             GossipListener listener) {
         this.gossipMessenger = gossipMessenger;
-        this.events = new MembershipEvents(self, entries, age, listener, gossipMessenger::disconnect, this::sayHelloTo);
+        this.protection = new VoterProtection(gossipMessenger, System::currentTimeMillis);
+        this.events = new MembershipEvents(
+                self, entries, age, listener, protection, gossipMessenger::disconnect, this::sayHelloTo);
         this.membership = new Membership(self, options, events, random);
     }
 
@@ -97,7 +100,20 @@ final class MembershipEndpoint {
 
     /** Where that node is or was last, also when it is held for dead: an address is no verdict. Thread-safe. */
     Optional<Address> addressOf(PeerId peer) {
-        return Optional.ofNullable(members().get(peer)).map(row -> row.member().address());
+        return protection
+                .provenAddress(peer)
+                .or(() -> Optional.ofNullable(members().get(peer))
+                        .map(row -> row.member().address()));
+    }
+
+    /** Whether this node votes. */
+    boolean isVoter() {
+        return events.isVoter();
+    }
+
+    /** See {@link Membership#probe}. */
+    void probe(Address address) {
+        membership.probe(address).forEach(this::send);
     }
 
     /** Grows whenever somebody comes or goes. */
@@ -107,7 +123,11 @@ final class MembershipEndpoint {
 
     /** See {@link Membership#refuse}. Thread-safe. */
     Optional<String> refuse(Hello hello, Predicate<Address> isConnected) {
-        return membership.refuse(hello.node(), hello.advertised(), isConnected);
+        if (gossipMessenger.voters().includes(hello.certificate()) && !members().containsKey(hello.node())) {
+            return Optional.empty(); // any member can fill the table
+        }
+        Predicate<Address> keepsName = holder -> isConnected.test(holder) && protection.keepsName(holder, hello);
+        return protection.objection(hello).or(() -> membership.refuse(hello.node(), hello.advertised(), keepsName));
     }
 
     void discovered(List<Address> addresses) {

@@ -26,6 +26,7 @@ final class MembershipEvents implements MembershipHost {
     private final EntryLog entries;
     private final ViewAge age;
     private final GossipListener listener;
+    private final VoterProtection protection;
     private final Consumer<Address> disconnect;
     private final Consumer<Member> sayHello;
     private final List<HeardHead> heads = new ArrayList<>();
@@ -39,12 +40,14 @@ final class MembershipEvents implements MembershipHost {
             EntryLog entries,
             ViewAge age,
             GossipListener listener,
+            VoterProtection protection,
             Consumer<Address> disconnect,
             Consumer<Member> sayHello) {
         this.self = self;
         this.entries = entries;
         this.age = age;
         this.listener = listener;
+        this.protection = protection;
         this.disconnect = disconnect;
         this.sayHello = sayHello;
     }
@@ -81,6 +84,11 @@ final class MembershipEvents implements MembershipHost {
     @Override
     public void onConfirmed(Head head, long askedNanos, long ageMillis) {
         age.hear(head, askedNanos - TimeUnit.MILLISECONDS.toNanos(ageMillis), entries.head());
+    }
+
+    @Override
+    public boolean isCredible(Member record) {
+        return protection.isCredible(record);
     }
 
     @Override

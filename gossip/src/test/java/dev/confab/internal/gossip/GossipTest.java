@@ -17,9 +17,11 @@ import dev.confab.internal.gossip.membership.MembershipMessage;
 import dev.confab.internal.gossip.membership.MembershipOptions;
 import dev.confab.internal.gossip.membership.ProbePayload;
 import dev.confab.internal.gossip.membership.Update;
+import dev.confab.internal.gossip.transport.ConnectedPeers;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.MessageHandler;
 import dev.confab.internal.gossip.transport.Transport;
+import dev.confab.internal.gossip.transport.VoterNames;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -166,6 +168,10 @@ final class GossipTest {
             return switch (name) {
                 case "send" -> CompletableFuture.completedFuture(null);
                 case "sendDatagram" -> hasDatagrams;
+                case "voters" -> VoterNames.UNSET;
+                case "connected" -> new ConnectedPeers(VoterNames.UNSET);
+                case "certificate" -> "";
+                case "peerAt" -> Optional.empty();
                 default -> null;
             };
         });

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +37,12 @@ public final class Formation {
     private final boolean isSeed;
     private final List<SeedProbe> seedProbes = new ArrayList<>();
     private final List<SeedProbe> discovered = new ArrayList<>();
+    private final List<SeedProbe> voters = new ArrayList<>();
     private final long intervalNanos;
     private final Random random;
     private final FoundingCheck check;
     private FormationOutcome outcome = new FormationOutcome.Undecided("not asked anybody yet");
+    private Optional<String> objection = Optional.empty();
     private Optional<FoundingRecord> settled = Optional.empty();
 
     private Formation(Founder self, List<Seed> seeds, boolean isSeed, Random random, long intervalNanos) {
@@ -106,6 +109,23 @@ public final class Formation {
                 .forEach(discovered::add);
     }
 
+    /** Asks these nodes too, like discovered ones: the seeds may all be nodes whose answers this one does not believe. */
+    public void askVoters(List<Address> addresses) {
+        voters.removeIf(asked -> !addresses.contains(asked.seed().address()));
+        for (Address address : addresses) {
+            boolean isAsked = Stream.concat(seedProbes.stream(), voters.stream())
+                    .anyMatch(asked -> asked.seed().address().equals(address));
+            if (!isAsked && voters.size() < Seed.SEEDS_MAX) {
+                voters.add(new SeedProbe(new Seed(Optional.empty(), address), intervalNanos));
+            }
+        }
+    }
+
+    /** Says why this node must not found a cluster, and keeps the other seeds from founding one with it; empty if it may. It can join. */
+    public void objectToFounding(Optional<String> why) {
+        objection = why;
+    }
+
     /** What it has come to; once decided, it stays so. */
     public FormationOutcome outcome() {
         return outcome;
@@ -129,6 +149,7 @@ public final class Formation {
         List<OutgoingMessage<FormationMessage>> out = new ArrayList<>();
         probe(seedProbes, out, nowNanos);
         probe(discovered, out, nowNanos);
+        probe(voters, out, nowNanos);
         decide();
         return out;
     }
@@ -152,6 +173,7 @@ public final class Formation {
         if (message instanceof FormationMessage.Formed formed) {
             accepting(seedProbes, formed.number(), nowNanos)
                     .or(() -> accepting(discovered, formed.number(), nowNanos))
+                    .or(() -> accepting(voters, formed.number(), nowNanos))
                     .ifPresent(seedProbe -> follow(formed.record()));
         } else if (message instanceof FormationMessage.Unformed unformed) {
             accepting(seedProbes, unformed.number(), nowNanos)
@@ -191,7 +213,9 @@ public final class Formation {
 
     /** All candidates once each seed's answer is valid, this node among them; else none. */
     private List<Founder> view() {
-        return isSeed && check.problems(seedProbes).isEmpty() ? check.view(seedProbes) : List.of();
+        return isSeed && objection.isEmpty() && check.problems(seedProbes).isEmpty()
+                ? check.view(seedProbes)
+                : List.of();
     }
 
     private void decide() {
@@ -203,6 +227,8 @@ public final class Formation {
         if (!isSeed) {
             problems.add("this node, " + self + ", is not in its seed list " + seedTexts
                     + " and waits for the seeds to form a cluster");
+        } else if (objection.isPresent()) {
+            problems.add(0, "to found a cluster, " + objection.get());
         } else if (problems.isEmpty()) {
             problems.addAll(check.disagreements(seedProbes, view));
         }

@@ -146,6 +146,10 @@ final class MemberStates {
             confirm(heard, row.member());
             return;
         }
+        boolean isKnownLife = row != null && member.isSameLifeAs(row.member());
+        if (!isKnownLife && !host.isCredible(member)) {
+            return;
+        }
         if (row == null && !hasPlaceFor(member)) {
             return;
         }
@@ -207,7 +211,7 @@ final class MemberStates {
 
     /** Only the node itself can outdo what is said of it (SWIM §4.2); returns whether it was accused. */
     private boolean contradict(Member heard) {
-        if (self.state() == MemberState.LEFT || !heard.supersedes(self)) {
+        if (self.state() == MemberState.LEFT || !heard.supersedes(self) || !host.isCredible(heard)) {
             return false;
         }
         // an incarnation at the end of its range cannot be topped: forged or broken, and not worth more than the report

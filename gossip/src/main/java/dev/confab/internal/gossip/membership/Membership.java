@@ -50,6 +50,7 @@ public final class Membership {
 
     private final MembershipOptions options;
     private final MembershipHost host;
+    private final Random random;
     private final PauseTolerantClock time = new PauseTolerantClock();
     private final MemberStates memberStates;
     private final PiggybackBatch piggybackBatch;
@@ -69,6 +70,7 @@ public final class Membership {
     public Membership(Member self, MembershipOptions options, MembershipHost host, Random random) {
         this.options = options;
         this.host = host;
+        this.random = random;
         this.memberStates = new MemberStates(self, options, host, random);
         this.piggybackBatch = new PiggybackBatch(memberStates, host);
         this.detector = new FailureDetector(memberStates, piggybackBatch, options, random);
@@ -138,6 +140,14 @@ public final class Membership {
         // an alias of this node among the seeds, or a second node of its name, which refuse() turns away
         if (!from.id().equals(self().id()) && !hasLeft()) {
             take(from, message, at);
+        }
+        return piggybackBatch.collected();
+    }
+
+    /** Probes that address by a connection, out of turn. No answer is no suspicion. */
+    public List<OutgoingMessage<MembershipMessage>> probe(Address address) {
+        if (!hasLeft()) {
+            piggybackBatch.probe(address, random.nextLong());
         }
         return piggybackBatch.collected();
     }

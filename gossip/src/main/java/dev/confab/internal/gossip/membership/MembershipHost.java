@@ -30,6 +30,11 @@ public interface MembershipHost {
      */
     void onConfirmed(Head head, long askedNanos, long ageMillis);
 
+    /** Whether that record is heard at all. */
+    default boolean isCredible(Member record) {
+        return true;
+    }
+
     /** A peer told how far it has come; meant for {@code Broadcast.onHead}. */
     void onHead(PeerId from, Head head);
 

@@ -56,7 +56,7 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         if (frame instanceof Frame.Refusal refusal) {
-            fail(context, Kind.REFUSED, "refused this node: " + refusal.reason(), null);
+            fail(context, kindOfRefusal(context), "refused this node: " + refusal.reason(), null);
         } else if (frame instanceof Frame.Greeting greeting) {
             welcome(context, greeting);
         } else {
@@ -73,8 +73,15 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
             dialledConnection.complete(new DialledConnection(context.channel(), peer));
             context.pipeline().remove(this);
         } catch (StrangerException e) {
-            fail(context, Kind.REFUSED, "is not of this cluster: " + e.getMessage(), null);
+            fail(context, kindOfRefusal(context), "is not of this cluster: " + e.getMessage(), null);
         }
+    }
+
+    /** A refusal counts as a failure of this node, so only a peer that is believed can refuse; any other is just not reached. */
+    private Kind kindOfRefusal(ChannelHandlerContext context) {
+        return connectionContext.voters().allows(connectionContext.certificateOfPeer(context.pipeline()))
+                ? Kind.REFUSED
+                : Kind.NOT_SENT;
     }
 
     @Override

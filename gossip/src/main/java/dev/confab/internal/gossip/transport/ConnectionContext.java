@@ -22,6 +22,7 @@ record ConnectionContext(
         SubjectHandlers subjectHandlers,
         Rejections rejections,
         ConnectionFailures failures,
+        ConnectedPeers connected,
         Optional<NodeCertificates> certificates,
         EventLoop loop,
         KeepAliveTimer keepAliveTimer) {
@@ -34,10 +35,17 @@ record ConnectionContext(
 
     /** Reads the hello of the other end of a connection, and adds the name of its certificate. Throws as {@link HelloCodec#read}. */
     Hello readHello(ChannelPipeline pipeline, Frame.Greeting greeting) {
+        return HelloCodec.read(greeting, hello()).provenAs(certificateOfPeer(pipeline));
+    }
+
+    /** Empty without TLS. */
+    String certificateOfPeer(ChannelPipeline pipeline) {
         SslHandler tls = pipeline.get(SslHandler.class);
-        return HelloCodec.read(greeting, hello())
-                .provenAs(
-                        tls == null ? "" : CertificateNames.ofPeer(tls.engine().getSession()));
+        return tls == null ? "" : CertificateNames.ofPeer(tls.engine().getSession());
+    }
+
+    VoterNames voters() {
+        return subjectHandlers.guard().voters();
     }
 
     /** What a new connection is protected with; empty without TLS. */
@@ -57,5 +65,9 @@ record ConnectionContext(
     void trust(ChannelPipeline pipeline, Hello peer) {
         pipeline.get(FrameDecoder.class)
                 .trust(limits().frameBytesMax(), unknown -> subjectHandlers.skipped(peer, unknown));
+        if (certificates.isPresent() && !peer.node().equals(node())) {
+            connected.onOpened(peer);
+            pipeline.channel().closeFuture().addListener(closed -> connected.onClosed(peer));
+        }
     }
 }

@@ -40,6 +40,7 @@ public final class ConnectionFailures {
     private final Recent refusedPeers = new Recent(PEER_PATIENCE, REPEAT_MAX);
     private final Recent unreachablePeers = new Recent(PEER_PATIENCE, REPEAT_MAX);
     private final Recent wrongSecrets = new Recent(Duration.ZERO, DATAGRAM_REPEAT_MAX);
+    private final Recent forbiddenMessages = new Recent(Duration.ZERO, REPEAT_MAX);
     private final Map<Address, Integer> inboundByPeer = new HashMap<>();
     private boolean hadInbound;
     private @Nullable Address firstReached;
@@ -67,6 +68,7 @@ public final class ConnectionFailures {
         List<String> texts = new ArrayList<>(refusedPeers.texts());
         texts.addAll(unreachablePeers.texts());
         texts.addAll(wrongSecrets.texts());
+        texts.addAll(forbiddenMessages.texts());
         return texts;
     }
 
@@ -117,6 +119,10 @@ public final class ConnectionFailures {
 
     synchronized void onInboundRefused(String host, String reason) {
         refusedPeers.add(host, "connections from " + host + " keep failing: " + reason);
+    }
+
+    synchronized void onForbiddenMessage(String certificate, String objection) {
+        forbiddenMessages.add(certificate, "this node rejects messages: " + objection);
     }
 
     /** Anybody can send a datagram, so it counts only if a node of that address was let in. */

@@ -9,5 +9,10 @@ public enum ConnectionState {
     /** Hellos were exchanged. */
     CONNECTED,
     /** Lost or not reached; attempts go on with growing pauses, messages fail at once. */
-    RECONNECTING
+    RECONNECTING;
+
+    /** Whether it is still open who answers there, if anybody does. */
+    public boolean isUntried() {
+        return this == DISCONNECTED || this == CONNECTING;
+    }
 }

@@ -44,7 +44,7 @@ final class InMemoryTransport implements Transport {
                 options.incarnation(),
                 PeerIdentity.NONE,
                 options.supportedRules());
-        this.subjectHandlers = new SubjectHandlers(options.node(), options.subjectGuard());
+        this.subjectHandlers = new SubjectHandlers(options.node(), options.subjectGuard(), (peer, objection) -> {});
         this.thread = new ScheduledThreadPoolExecutor(1, task -> daemon(task, "confab-" + options.node() + "-io"));
         thread.setRemoveOnCancelPolicy(true);
     }

@@ -71,13 +71,20 @@ public final class NettyTransport implements Transport {
                 options.supportedRules(),
                 options.voters().isSet(),
                 "");
-        SubjectHandlers subjectHandlers = new SubjectHandlers(options.node(), options.subjectGuard());
+        Rejections rejections = new Rejections(options.node(), System::nanoTime);
+        ConnectionFailures failures = new ConnectionFailures(advertised, System::nanoTime);
+        SubjectHandlers subjectHandlers =
+                new SubjectHandlers(options.node(), options.subjectGuard(), (peer, objection) -> {
+                    rejections.count(Rejections.Reason.FORBIDDEN_MESSAGE, peer.advertised(), objection);
+                    failures.onForbiddenMessage(peer.certificate(), objection);
+                });
         this.connectionContext = new ConnectionContext(
                 self,
                 options,
                 subjectHandlers,
-                new Rejections(options.node(), System::nanoTime),
-                new ConnectionFailures(advertised, System::nanoTime),
+                rejections,
+                failures,
+                new ConnectedPeers(options.voters()),
                 options.tls()
                         .map(TlsAccess.TLS.get()::files)
                         .map(files -> new NodeCertificates(options.node(), files, Clock.systemUTC())),
@@ -92,7 +99,7 @@ public final class NettyTransport implements Transport {
         this.acceptor = new Acceptor(connectionContext, this::onHello);
         slot.acceptor = acceptor;
         server.config().setAutoRead(true);
-        connectionContext.certificates().ifPresent(NodeCertificates::start);
+        connectionContext.certificates().ifPresent(own -> own.start(this::reconnectAll));
     }
 
     /**
@@ -198,7 +205,12 @@ public final class NettyTransport implements Transport {
 
     @Override
     public VoterNames voters() {
-        return connectionContext.subjectHandlers().guard().voters();
+        return connectionContext.voters();
+    }
+
+    @Override
+    public ConnectedPeers connected() {
+        return connectionContext.connected();
     }
 
     @Override
@@ -276,7 +288,8 @@ public final class NettyTransport implements Transport {
     }
 
     private void onHello(Hello from, SocketAddress origin) {
-        if (origin instanceof InetSocketAddress ip) {
+        // Any member can advertise a voter's host name, and would be dialled in its place from then on.
+        if (origin instanceof InetSocketAddress ip && voters().believes(from)) {
             dialer.cameFrom(from.advertised(), ip.getAddress());
         }
         ReconnectingConnection known = outbounds.get(from.advertised());
@@ -293,11 +306,30 @@ public final class NettyTransport implements Transport {
         });
     }
 
+    /** Peers know this node by the certificate that it had when a connection was opened. */
+    private void reconnectAll() {
+        onLoop(() -> {
+            acceptor.closeAll();
+            outbounds.values().forEach(ReconnectingConnection::reconnect);
+        });
+    }
+
     @Override
     public void disconnect(Address to) {
-        ReconnectingConnection known = outbounds.remove(to);
-        if (known != null) {
-            onLoop(() -> known.retire("disconnected from " + to));
+        ReconnectingConnection known = outbounds.get(to);
+        if (known == null) {
+            return;
+        }
+        if (peerAt(to).filter(peer -> voters().includes(peer.certificate())).isPresent()) {
+            onLoop(() -> known.whenLost(() -> retire(to, known)));
+        } else {
+            retire(to, known);
+        }
+    }
+
+    private void retire(Address to, ReconnectingConnection connection) {
+        if (outbounds.remove(to, connection)) {
+            onLoop(() -> connection.retire("disconnected from " + to));
         }
     }
 

@@ -34,6 +34,7 @@ final class ReconnectingConnection {
     private @Nullable Channel channel;
     private volatile @Nullable Hello peer;
     private @Nullable TransportException refusal;
+    private Runnable afterLoss = () -> {};
     private String lastReason = "";
     private long refusedAtNanos;
     private long connectedAtNanos;
@@ -187,6 +188,7 @@ final class ReconnectingConnection {
         retryAfter(backoff.nextNanos());
         outbox.gather(pendingRequests);
         failWaiting(Kind.NOT_SENT, lastReason, null);
+        afterLoss.run();
     }
 
     /** A node that takes hellos and hangs up at once must not be dialled fifty times a second. */
@@ -221,7 +223,29 @@ final class ReconnectingConnection {
 
     /** A later start of the node than the one this connection was opened to: that one is dead, even if TCP does not know. */
     private boolean isSuccessor(Hello hello) {
-        return peer != null && hello.node().equals(peer.node()) && hello.incarnation() > peer.incarnation();
+        return peer != null
+                && hello.node().equals(peer.node())
+                && hello.incarnation() > peer.incarnation()
+                && (connectionContext.voters().believes(hello)
+                        || hello.certificate().equals(peer.certificate()));
+    }
+
+    /** Replaces the open connection, or the attempt that is under way, by a new one. */
+    void reconnect() {
+        if (channel != null) {
+            channel.close();
+        } else if (dialling != null) {
+            dial();
+        }
+    }
+
+    /** Runs that once the open connection is lost; at once if there is none. Only the last one given counts. */
+    void whenLost(Runnable action) {
+        if (channel == null) {
+            action.run();
+        } else {
+            afterLoss = action;
+        }
     }
 
     /** Ends the connection and all attempts; nothing revives this object. */

@@ -36,7 +36,8 @@ public final class Rejections {
         MALFORMED_CONNECTION("connection", "if it is a node of this cluster, check its address and tls(...)"),
         SILENT_CONNECTION("connection", "find out who opens connections and says nothing"),
         REFUSED_CONNECTION("connection", "it was told so"),
-        EXCESS_CONNECTION("connection", "raise inboundConnectionsMax or find out who holds them");
+        EXCESS_CONNECTION("connection", "raise inboundConnectionsMax or find out who holds them"),
+        FORBIDDEN_MESSAGE("message", "if that node is to vote, give it a voter's certificate or correct voters(...)");
 
         private final String what;
         private final String text;

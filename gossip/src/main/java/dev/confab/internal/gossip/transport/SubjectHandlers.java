@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 
 /** The handlers of a node, by subject. What a handler throws stays here. Thread-safe. */
 final class SubjectHandlers {
@@ -18,13 +19,16 @@ final class SubjectHandlers {
 
     private final PeerId node;
     private final SubjectGuard guard;
+    private final BiConsumer<Hello, String> onForbidden;
     private final Map<String, MessageHandler> messageHandlers = new ConcurrentHashMap<>();
     private final Map<String, RequestHandler> requestHandlers = new ConcurrentHashMap<>();
     private final Set<String> skipped = ConcurrentHashMap.newKeySet(); // kinds are single bytes, so there are few
 
-    SubjectHandlers(PeerId node, SubjectGuard guard) {
+    /** @param onForbidden told of each peer that uses a subject against its rule, and why it may not */
+    SubjectHandlers(PeerId node, SubjectGuard guard, BiConsumer<Hello, String> onForbidden) {
         this.node = node;
         this.guard = guard;
+        this.onForbidden = onForbidden;
     }
 
     SubjectGuard guard() {
@@ -56,7 +60,7 @@ final class SubjectHandlers {
         }
         Optional<String> objection = guard.objectionToSender(subject, from);
         if (objection.isPresent()) {
-            LOG.debug("[{}] dropped a message: {}", node, objection.get());
+            onForbidden.accept(from, objection.get());
             return;
         }
         try {
@@ -88,6 +92,7 @@ final class SubjectHandlers {
         }
         Optional<String> objection = guard.objectionToSender(subject, from);
         if (objection.isPresent()) {
+            onForbidden.accept(from, objection.get());
             return CompletableFuture.failedFuture(new TransportException(Kind.REMOTE, objection.get()));
         }
         CompletableFuture<byte[]> answer = new CompletableFuture<>();

@@ -78,6 +78,11 @@ public interface Transport extends AutoCloseable {
         return VoterNames.UNSET;
     }
 
+    /** The peers with which a TLS connection is open. */
+    default ConnectedPeers connected() {
+        return ConnectedPeers.NONE;
+    }
+
     /** Who answered last at that address, this node's own included; empty if it was not dialled, or nothing can be proven here. */
     default Optional<Hello> peerAt(Address to) {
         return Optional.empty();
@@ -99,7 +104,10 @@ public interface Transport extends AutoCloseable {
      */
     void greetAgain();
 
-    /** Ends the outbound connection to that address and its attempts to reconnect. */
+    /**
+     * Ends the outbound connection to that address and its attempts to reconnect. One with a voter's certificate stays until it breaks,
+     * since anybody can gossip that a voter has left.
+     */
     void disconnect(Address to);
 
     /** Stops intake, ends all connections, frees the port and all threads within two seconds. Idempotent. */

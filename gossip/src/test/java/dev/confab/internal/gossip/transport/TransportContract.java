@@ -71,7 +71,8 @@ abstract class TransportContract {
         a.send(b.advertised(), "greet", bytes("hi")).join();
         // then
         assertThat(text.orTimeout(5, TimeUnit.SECONDS).join()).isEqualTo("hi");
-        assertThat(from.join()).isEqualTo(new Hello("shop", PeerId.of("a"), a.advertised(), 7));
+        assertThat(from.join())
+                .isEqualTo(new Hello("shop", PeerId.of("a"), a.advertised(), 7).provenAs(a.certificate()));
     }
 
     @Test

@@ -28,6 +28,7 @@ public final class NodeCertificates implements AutoCloseable {
     private volatile TlsFiles inUse;
     private volatile boolean isRenewable;
     private volatile @Nullable String renewalFailure;
+    private Runnable onRenamed = () -> {};
     private boolean hasLastRenewalFailed;
     private List<String> logged = List.of();
 
@@ -41,8 +42,13 @@ public final class NodeCertificates implements AutoCloseable {
         check();
     }
 
-    /** Checks the files and the dates from now on, until {@link #close}. */
-    public void start() {
+    /**
+     * Checks the files and the dates from now on, until {@link #close}.
+     *
+     * @param onRenamed told after a renewal has changed the certificate's name
+     */
+    public void start(Runnable onRenamed) {
+        this.onRenamed = onRenamed;
         thread.start();
     }
 
@@ -110,7 +116,11 @@ public final class NodeCertificates implements AutoCloseable {
             Optional<String> fault = renewed.fault(clock.instant())
                     .or(() -> current().trustsOwnIssuer() ? renewed.distrust() : Optional.empty());
             if (fault.isEmpty()) {
+                boolean isRenamed = !renewed.name().equals(current().name());
                 inUse = found;
+                if (isRenamed) {
+                    onRenamed.run();
+                }
                 LOG.info(
                         "[{}] read its TLS files again; the certificate {} is valid until {}",
                         node,

@@ -37,7 +37,8 @@ public final class TlsFiles {
                 files -> stores.material(files.get(0), files.get(1)));
     }
 
-    KeyMaterial material() {
+    /** What the files held when they were read. */
+    public KeyMaterial material() {
         return material;
     }
 

@@ -204,7 +204,7 @@ final class NodeCertificatesTest {
     void shouldEndItsThreadOnClose() {
         install("old", "ca.pem");
         try (NodeCertificates certificates = new NodeCertificates(PeerId.of("closing"), files(), () -> now)) {
-            certificates.start();
+            certificates.start(() -> {});
             assertThat(threadNames()).contains("confab-closing-tls");
         }
 
