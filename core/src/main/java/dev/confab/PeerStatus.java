@@ -2,6 +2,7 @@ package dev.confab;
 
 import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.Head;
+import dev.confab.internal.concurrent.Attachments;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.node.Node;
 import java.time.Duration;
@@ -37,6 +38,8 @@ public record PeerStatus(
         OptionalLong lag,
         Optional<Duration> lastHeard) {
 
+    private static final Attachments<PeerStatus, String> CERTIFICATES = new Attachments<>("");
+
     /** What a node does in the agreement. */
     public enum Role {
         /** It leads, as far as this node knows. */
@@ -51,6 +54,14 @@ public record PeerStatus(
         labels = Map.copyOf(labels);
     }
 
+    /**
+     * The name of its certificate; absent without TLS, if it has no name, or if this node has no connection with it. No part of this
+     * record's equality.
+     */
+    public Optional<String> certificate() {
+        return Optional.of(CERTIFICATES.of(this)).filter(name -> !name.isEmpty());
+    }
+
     static List<PeerStatus> of(Node node) {
         long nowNanos = node.cluster().nanoTime();
         return node.cluster().peers().stream()
@@ -62,7 +73,7 @@ public record PeerStatus(
     private static PeerStatus of(MemberView peer, Node node, long nowNanos) {
         boolean isHeard = peer.lastHeardNanos().isPresent();
         Optional<Head> head = isHeard ? Optional.of(peer.head()) : Optional.empty();
-        return new PeerStatus(
+        PeerStatus status = new PeerStatus(
                 peer.member().id().name(),
                 role(peer, node),
                 peer.member().address().toString(),
@@ -72,6 +83,11 @@ public record PeerStatus(
                 head,
                 head.map(theirs -> lag(theirs, node.head())).orElse(OptionalLong.empty()),
                 isHeard ? Optional.of(Duration.ofNanos(Math.max(0, nowNanos - peer.heardNanos()))) : Optional.empty());
+        return node.nodeHealth()
+                .connectedPeers()
+                .named(peer.member().id())
+                .map(hello -> CERTIFICATES.attach(status, hello.certificate()))
+                .orElse(status);
     }
 
     private static Role role(MemberView peer, Node node) {

@@ -1,12 +1,17 @@
 package dev.confab;
 
 import dev.confab.gossip.wire.Head;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.concurrent.Attachments;
+import dev.confab.internal.gossip.transport.Hello;
+import dev.confab.internal.health.NodeHealth;
 import dev.confab.internal.node.Node;
 import dev.confab.runtime.Connection;
 import dev.confab.settings.Rejection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a node knows of itself and of the cluster at one moment. Immutable.
@@ -45,6 +50,23 @@ public record Status(
         long rejectedValueCount,
         Optional<String> problem,
         int rules) {
+
+    private static final Attachments<Status, Protection> PROTECTION = new Attachments<>(new Protection("", List.of()));
+
+    private record Protection(String certificate, List<String> unprotected) {
+
+        static Protection of(Node node) {
+            NodeHealth health = node.nodeHealth();
+            Stream<PeerId> self =
+                    health.isUnprotected() ? Stream.of(node.cluster().self().id()) : Stream.empty();
+            Stream<PeerId> peers = health.connectedPeers().all().stream()
+                    .filter(peer -> !peer.wantsSignatures())
+                    .map(Hello::node);
+            return new Protection(
+                    health.certificates().map(own -> own.current().name()).orElse(""),
+                    Stream.concat(self, peers).map(PeerId::name).sorted().toList());
+        }
+    }
 
     public Status {
         rejections = Map.copyOf(rejections);
@@ -89,8 +111,21 @@ public record Status(
                 0);
     }
 
+    /** The name of this node's certificate; absent without TLS, or if it has no name. No part of this record's equality. */
+    public Optional<String> certificate() {
+        return Optional.of(PROTECTION.of(this).certificate()).filter(name -> !name.isEmpty());
+    }
+
+    /**
+     * The nodes that believe every member, sorted: those of releases before 0.3.0, and those without {@code Tls.voters(...)}. It covers this
+     * node and those it has a connection with, and is empty without TLS. No part of this record's equality.
+     */
+    public List<String> unprotected() {
+        return PROTECTION.of(this).unprotected();
+    }
+
     static Status of(Node node, Freshness freshness) {
-        return new Status(
+        Status status = new Status(
                 node.cluster().self().id().name(),
                 node.cluster().self().address().toString(),
                 node.isReady(),
@@ -107,5 +142,6 @@ public record Status(
                 node.reads().settings().rejections(),
                 node.problem(),
                 node.cluster().rules());
+        return PROTECTION.attach(status, Protection.of(node));
     }
 }

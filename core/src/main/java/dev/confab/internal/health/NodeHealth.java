@@ -3,11 +3,14 @@ package dev.confab.internal.health;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.Steppable;
+import dev.confab.internal.gossip.transport.ConnectedPeers;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.tls.NodeCertificates;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.Readiness;
+import dev.confab.internal.raft.Ledger;
+import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.voters.OtherMembers;
 import dev.confab.internal.voters.VoterLifecycle;
 import dev.confab.runtime.Connection;
@@ -35,6 +38,7 @@ public final class NodeHealth implements Steppable {
     private final OtherMembers others;
     private final SeedContacts contacts;
     private final Transport transport;
+    private final CertificateProblems certificateProblems;
     private final StartupRefresh startupRefresh;
     private final StaleViewProblem staleView = new StaleViewProblem(this::isServingStale, System::nanoTime);
     private final ClusterProblem clusterProblem =
@@ -60,6 +64,7 @@ public final class NodeHealth implements Steppable {
         this.others = new OtherMembers(options.node());
         this.contacts = contacts;
         this.transport = transport;
+        this.certificateProblems = new CertificateProblems(options.node(), transport, this::voting, System::nanoTime);
         readiness.explainWith(this::networkProblems);
         this.startupRefresh = new StartupRefresh(
                 options.node().name(),
@@ -109,6 +114,16 @@ public final class NodeHealth implements Steppable {
         return transport.certificates();
     }
 
+    /** The peers with which a TLS connection is open. */
+    public ConnectedPeers connectedPeers() {
+        return transport.connected();
+    }
+
+    /** Whether this node has TLS and was not told which certificates vote. */
+    public boolean isUnprotected() {
+        return certificates().isPresent() && !transport.voters().isSet();
+    }
+
     /**
      * What is wrong with certificates and connections. This node's own failed attempts count only while it is not live: the address of a
      * node that is gone may belong to anybody by now.
@@ -124,6 +139,8 @@ public final class NodeHealth implements Steppable {
                         problems.addAll(failures.ofThisNode());
                     }
                     problems.addAll(failures.ofPeers());
+                    voterLifecycle.unusedSeat().ifPresent(problems::add);
+                    problems.addAll(certificateProblems.texts(readiness.isReady()));
                 });
         return problems;
     }
@@ -157,6 +174,7 @@ public final class NodeHealth implements Steppable {
     public void onTick() {
         connection.onTick(this::facts);
         staleView.onTick();
+        certificateProblems.onTick();
     }
 
     /** Before the view is too old to be live nothing changes by itself. */
@@ -177,6 +195,13 @@ public final class NodeHealth implements Steppable {
 
     private ConnectionStates.Facts facts(boolean hearsOthers) {
         return new ConnectionStates.Facts(readiness.isReady(), isLive(), !isDiskFailing(), hasOthers(), hearsOthers);
+    }
+
+    private List<PeerId> voting() {
+        Ledger own = voterLifecycle.ledger();
+        return own == null
+                ? List.of()
+                : own.voters().voting().stream().map(VoterId::node).toList();
     }
 
     private boolean isLive() {

@@ -17,7 +17,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/** How nodes ask each other for what was before their own histories: any node any other. Thread-safe. */
+/** How nodes ask each other for what was before their own histories: any node any other that it believes, for the hash chain does not cover the values that a commit replaced. Thread-safe. */
 final class HistoryExchange implements PeerHistories {
 
     /** How many nodes are named at a time. */
@@ -46,7 +46,7 @@ final class HistoryExchange implements PeerHistories {
 
     @Override
     public List<PeerId> some() {
-        return some(gossip.peers(), address -> transport.state(address) == ConnectionState.CONNECTED, random);
+        return some(gossip.voterCandidates(), address -> transport.state(address) == ConnectionState.CONNECTED, random);
     }
 
     /** Those with a connection come first: another one may be gone, and its answer is awaited until the deadline. */

@@ -5,6 +5,7 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Founder;
 import dev.confab.internal.gossip.membership.FoundingRecord;
+import dev.confab.internal.gossip.transport.TlsAccess;
 import dev.confab.internal.local.ClusterBinding;
 import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.NodeOptions;
@@ -57,6 +58,9 @@ public final class Recoverer {
      * @throws IllegalStateException where it must not be done, or was not forced; nothing has changed then
      */
     public static Recovered recover(NodeOptions options, Duration survey, boolean isForced) {
+        TlsAccess.objectionToVoting(options.protection().tls()).ifPresent(why -> {
+            throw new IllegalStateException("to recover a cluster, " + why);
+        });
         Path place = options.dataDirectory();
         if (place == null || !DiskCopy.isIn(place)) {
             throw new IllegalStateException("dataDirectory " + place
@@ -129,8 +133,9 @@ public final class Recoverer {
                 "a leader answers, so a majority of its voters is alive: start this node as it is, there is nothing to recover");
     }
 
+    /** A head that is not believed must not hold up a recovery; the result shows it to the operator. */
     private static void requireNewest(Node node) {
-        node.cluster().peerProgress().heads().forEach((peer, head) -> {
+        node.cluster().peerProgress().believedHeads().forEach((peer, head) -> {
             if (node.head().isBehind(head)) {
                 throw new IllegalStateException("node " + peer + " has come to " + head + ", this node only to "
                         + node.head() + "; give the survey more time, or recover there");

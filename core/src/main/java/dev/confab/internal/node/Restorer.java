@@ -3,6 +3,7 @@ package dev.confab.internal.node;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.membership.Founder;
 import dev.confab.internal.gossip.membership.FoundingRecord;
+import dev.confab.internal.gossip.transport.TlsAccess;
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.history.BackupFile;
 import dev.confab.internal.local.DataDirectory;
@@ -46,6 +47,9 @@ public final class Restorer {
         if (place == null) {
             throw new IllegalStateException("a node without a dataDirectory cannot restore a backup; name one");
         }
+        TlsAccess.objectionToVoting(options.protection().tls()).ifPresent(why -> {
+            throw new IllegalStateException("to restore a backup, " + why);
+        });
         Backup backup = BackupFile.read(file);
         if (!backup.state().settings().isFounded()) {
             throw new IllegalStateException(

@@ -4,6 +4,8 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Founder;
 import dev.confab.internal.gossip.membership.FoundingRecord;
+import dev.confab.internal.gossip.transport.Hello;
+import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.journal.RealDisk;
 import dev.confab.internal.leader.CommitPublisher;
 import dev.confab.internal.local.DataDirectory;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,7 +123,7 @@ final class LocalLedger {
         Ledger own = ledger;
         if (directory != null
                 && own != null
-                && directory.voterAddressFile().note(self.node(), own.voters(), context.gossip()::addressOf)) {
+                && directory.voterAddressFile().note(self.node(), own.voters(), this::addressToKeep)) {
             context.threads().disk().run(directory.voterAddressFile().write(), Duration.ZERO);
         }
     }
@@ -172,10 +175,7 @@ final class LocalLedger {
                     voters,
                     ledgerOptions,
                     voterTransport,
-                    peer -> context.gossip()
-                            .addressOf(peer)
-                            .or(() -> place.voterAddressFile().addressOf(peer))
-                            .or(() -> foundingAddress(record, peer)),
+                    peer -> addressOf(peer, place, record),
                     context.clock(),
                     commitPublisher,
                     onDiskFailure);
@@ -197,6 +197,39 @@ final class LocalLedger {
             opened.close();
             throw e;
         }
+    }
+
+    private Optional<Address> addressToKeep(PeerId voter) {
+        return context.transport().voters().isSet()
+                ? provenAddress(voter)
+                : context.gossip().addressOf(voter);
+    }
+
+    private Optional<Address> provenAddress(PeerId voter) {
+        return context.transport().connected().voter(voter).map(Hello::advertised);
+    }
+
+    /**
+     * Any member can gossip a wrong address. So a node that believes only voters dials each address that it knows, the one that was proven
+     * last first; the transport keeps dialling those that fail.
+     */
+    private Optional<Address> addressOf(PeerId voter, DataDirectory place, FoundingRecord record) {
+        Transport transport = context.transport();
+        Optional<Address> gossiped = context.gossip().addressOf(voter);
+        if (!transport.voters().isSet()) {
+            return gossiped.or(() -> place.voterAddressFile().addressOf(voter))
+                    .or(() -> foundingAddress(record, voter));
+        }
+        return provenAddress(voter).or(() -> {
+            List<Address> known = Stream.of(
+                            place.voterAddressFile().addressOf(voter), gossiped, foundingAddress(record, voter))
+                    .flatMap(Optional::stream)
+                    .toList();
+            return known.stream()
+                    .filter(address -> transport.state(address).isUntried())
+                    .findFirst()
+                    .or(() -> known.stream().findFirst());
+        });
     }
 
     private static Optional<Address> foundingAddress(FoundingRecord record, PeerId peer) {

@@ -4,10 +4,12 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.membership.NodeMetadata;
+import dev.confab.internal.gossip.transport.ConnectedPeers;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Who is there, by the failure detector, and with which disk, by what nodes said of themselves. A member of the group is away while the
  * failure detector says that it is gone, or does not know it, or its release does not support the cluster's rules, so that it cannot vote.
  * That is one node's opinion; that a seat is taken for it needs a majority of the voters, and the patience of {@link VoterPolicy}.
+ * If only voters' certificates are believed, gossip does not count: a node is there while it is connected with such a certificate.
  * Confined to the node loop.
  */
 final class PeerAvailability {
@@ -50,12 +53,21 @@ final class PeerAvailability {
     private final PeerId self;
     private final PeerProgress peerProgress;
     private final IntSupplier rules;
+    private final @Nullable ConnectedPeers connected;
     private final Map<PeerId, Long> awaySinceNanos = new HashMap<>();
 
-    /** @param rules the version of the cluster's rules */
+    /**
+     * @param rules the version of the cluster's rules
+     * @param connected null if this node believes every member
+     */
     PeerAvailability(
-            Supplier<Map<PeerId, MemberView>> members, PeerId self, PeerProgress peerProgress, IntSupplier rules) {
+            Supplier<Map<PeerId, MemberView>> members,
+            PeerId self,
+            PeerProgress peerProgress,
+            IntSupplier rules,
+            @Nullable ConnectedPeers connected) {
         this.members = members;
+        this.connected = connected;
         this.self = self;
         this.peerProgress = peerProgress;
         this.rules = rules;
@@ -66,7 +78,7 @@ final class PeerAvailability {
         Set<PeerId> away = new HashSet<>();
         for (Voters.Seat seat : voters.seats()) {
             PeerId name = seat.id().node();
-            if (!name.equals(self) && !isThere(members.get().get(name))) {
+            if (!name.equals(self) && !isThere(name)) {
                 away.add(name);
                 awaySinceNanos.putIfAbsent(name, nowNanos);
             }
@@ -78,35 +90,45 @@ final class PeerAvailability {
     List<Sight> others(Voters voters, long nowNanos) {
         List<Sight> sights = new ArrayList<>();
         Map<PeerId, MemberView> known = members.get();
-        peerProgress.disks().forEach((name, disk) -> {
-            MemberView row = known.get(name);
-            if (isThere(row) && !name.equals(self)) {
-                sights.add(sight(disk, row, Duration.ZERO));
+        for (VoterId disk : disks()) {
+            if (isThere(disk.node()) && !disk.node().equals(self)) {
+                sights.add(sight(disk, known.get(disk.node()), Duration.ZERO));
             }
-        });
+        }
         Set<PeerId> seen = new HashSet<>();
         sights.forEach(sight -> seen.add(sight.id().node()));
         for (Voters.Seat seat : voters.seats()) {
             PeerId name = seat.id().node();
             if (!name.equals(self) && !seen.contains(name)) {
-                sights.add(sight(seat.id(), known.get(name), absence(name, known.get(name), nowNanos)));
+                sights.add(sight(seat.id(), known.get(name), absence(name, nowNanos)));
             }
         }
         return sights;
     }
 
+    private Collection<VoterId> disks() {
+        return connected == null
+                ? peerProgress.disks().values()
+                : connected.voters().stream().map(VoterId::of).toList();
+    }
+
     /** One that was not noticed to be away before is so from now on, and not there. */
-    private Duration absence(PeerId name, @Nullable MemberView row, long nowNanos) {
-        return isThere(row)
+    private Duration absence(PeerId name, long nowNanos) {
+        return isThere(name)
                 ? Duration.ZERO
                 : Duration.ofNanos(Math.max(MILLI_NANOS, nowNanos - awaySinceNanos.getOrDefault(name, nowNanos)));
     }
 
     /** One that is only suspected has not failed. */
-    private boolean isThere(@Nullable MemberView row) {
-        return row != null
-                && !row.member().state().isGone()
-                && !peerProgress.isTooOldFor(rules.getAsInt(), row.member().id());
+    private boolean isThere(PeerId name) {
+        if (connected != null) {
+            return connected
+                    .voter(name)
+                    .filter(peer -> peer.supportedRules().version() >= rules.getAsInt())
+                    .isPresent();
+        }
+        MemberView row = members.get().get(name);
+        return row != null && !row.member().state().isGone() && !peerProgress.isTooOldFor(rules.getAsInt(), name);
     }
 
     private static Sight sight(VoterId id, @Nullable MemberView row, Duration absence) {

@@ -3,6 +3,7 @@ package dev.confab.internal.voters;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.transport.Hello;
+import dev.confab.internal.gossip.transport.VoterNames;
 import dev.confab.internal.gossip.wire.SupportedRules;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.state.Rules;
@@ -16,13 +17,15 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * What other nodes said of themselves since this one started: how far they had come, their disk, and the rules that they support. As
- * bounded as the membership. Thread-safe.
+ * bounded as the membership. Any member can claim any name, so of one that is not believed only the head is kept, and apart. Thread-safe.
  */
 public final class PeerProgress {
 
     private final Map<PeerId, Heard> heard = new ConcurrentHashMap<>();
     private final Map<PeerId, VoterId> disks = new ConcurrentHashMap<>();
     private final Map<PeerId, Hello> greetings = new ConcurrentHashMap<>();
+    private final Map<PeerId, Head> claimedHeads = new ConcurrentHashMap<>();
+    private volatile VoterNames voters = VoterNames.UNSET;
 
     private record Heard(Hello hello, Head head) {
 
@@ -31,12 +34,20 @@ public final class PeerProgress {
         }
     }
 
+    /** Call it before anything is heard. */
+    void believeOnly(VoterNames names) {
+        voters = names;
+    }
+
     /**
      * What comes late, as a datagram may, does not count: the node may have another release and another disk by now.
      *
      * @return whether it differs from what that node said before
      */
     public boolean heard(Hello from, Head head) {
+        if (!voters.believes(from)) {
+            return !head.equals(claimedHeads.put(from.node(), head));
+        }
         Hello last = greetings.get(from.node());
         if (last != null && from.incarnation() < last.incarnation()) {
             return false;
@@ -52,6 +63,9 @@ public final class PeerProgress {
 
     /** A connection to that node opened; how far it has come is not known by that. */
     void met(Hello peer) {
+        if (!voters.believes(peer)) {
+            return;
+        }
         greetings.put(peer.node(), peer);
         if (peer.peerIdentity().nonce() != 0) { // or it has said nothing of its disk
             disks.put(peer.node(), VoterId.of(peer));
@@ -66,6 +80,7 @@ public final class PeerProgress {
     /** Forgets all others, as the membership did. */
     void keepOnly(Collection<PeerId> known) {
         heard.keySet().retainAll(known);
+        claimedHeads.keySet().retainAll(known);
         disks.keySet().retainAll(known);
         greetings.keySet().retainAll(known);
     }
@@ -97,6 +112,14 @@ public final class PeerProgress {
 
     /** How far each node had come when it was last heard, by name. */
     public Map<PeerId, Head> heads() {
+        Map<PeerId, Head> heads = believedHeads();
+        claimedHeads.forEach(
+                (peer, head) -> heads.merge(peer, head, (known, claimed) -> known.isBehind(claimed) ? claimed : known));
+        return heads;
+    }
+
+    /** As {@link #heads}, of the nodes that this one believes. */
+    public Map<PeerId, Head> believedHeads() {
         Map<PeerId, Head> heads = new TreeMap<>();
         heard.forEach((peer, each) -> heads.put(peer, each.head()));
         return heads;

@@ -4,6 +4,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.membership.FormationOutcome;
 import dev.confab.internal.gossip.membership.FoundingRecord;
+import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.leader.CommitPublisher;
 import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.Identity;
@@ -14,6 +15,7 @@ import dev.confab.internal.state.ClusterSettings;
 import dev.confab.internal.text.Log;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
     private final VoterChangeNotifier voterChangeNotifier;
     private final LocalLedger own;
     private final ReleaseCheck releaseCheck;
+    private final UnusedSeat unusedSeat;
     private boolean wasOutdated;
     private volatile @Nullable String notice;
     private volatile @Nullable FoundingRecord missedBy;
@@ -47,6 +50,8 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         this.voterChangeNotifier = voterChangeNotifier;
         this.own = new LocalLedger(context, commitPublisher);
         this.releaseCheck = new ReleaseCheck(context.replica(), context.peerProgress());
+        this.unusedSeat = new UnusedSeat(context.options().node(), this::askWhoVotes);
+        context.peerProgress().believeOnly(context.transport().voters());
         DataDirectory directory = context.directory();
         if (directory != null && directory.failure().isPresent()) {
             directory.change(identity -> identity, context.threads(), () -> {}); // until the disk takes writes again
@@ -85,6 +90,23 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
     public Optional<String> diskFailure() {
         DataDirectory directory = context.directory();
         return own.failure().or(() -> directory == null ? Optional.empty() : directory.failure());
+    }
+
+    /** Says that the voters count on this node, whose certificate keeps it from voting. Thread-safe. */
+    public Optional<String> unusedSeat() {
+        return certificateObjection()
+                .filter(why -> unusedSeat.isCountedOn())
+                .map(why -> "the cluster lacks this node's vote: to vote, " + why);
+    }
+
+    private Optional<String> certificateObjection() {
+        return context.transport().voters().objectionToOwn(context.transport().certificate());
+    }
+
+    private CompletableFuture<List<String>> askWhoVotes() {
+        return VoterSurvey.ask(
+                context.transport(),
+                context.gossip().voterCandidates().stream().map(Member::address).toList());
     }
 
     public void onFormed(FormationOutcome outcome) {
@@ -193,12 +215,38 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
             say("this node reads and follows, and does not vote: " + newer.get());
             return;
         }
+        if (certificateObjection().isPresent()) {
+            leaveSeatUnused();
+            return;
+        }
         List<VoterId> founders = VoterId.founders(record);
         context.readiness().waitsFor(() -> WaitReason.ofVoter(ledger(), diskFailure()));
         own.open(founders, record, voters -> {
             onVoters(voters);
             leaveIfAnothers(voters);
         });
+    }
+
+    private void leaveSeatUnused() {
+        leave();
+        unusedSeat.begin(System.nanoTime());
+        certificateObjection()
+                .ifPresent(why -> log.warn("[{}] follows without a vote: to vote, {}", self().node(), why));
+    }
+
+    /** A renewal may change the name of this node's certificate, either way. */
+    private void checkCertificate(DataDirectory directory) {
+        FoundingRecord record = directory.identity().founding();
+        boolean mayVote = certificateObjection().isEmpty();
+        if (!mayVote && ledger() != null) {
+            leaveSeatUnused();
+        } else if (mayVote && unusedSeat.isCountedOn() && !own.isClosing() && record != null) {
+            unusedSeat.end();
+            if (ledger() == null) {
+                startVoting(record);
+            }
+        }
+        unusedSeat.onTick(System.nanoTime());
     }
 
     /**
@@ -227,6 +275,10 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
      * @return why it cannot; absent where it does
      */
     Optional<String> invite(long epochOfThem, Voters voters) {
+        Optional<String> objection = certificateObjection();
+        if (objection.isPresent()) {
+            return objection;
+        }
         DataDirectory directory = context.directory();
         if (directory == null) {
             return Optional.of("it has no data directory, so it could not remember what it agreed to");
@@ -300,6 +352,9 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         if (directory != null && ledger() != null && epoch() > epochOfVoters()) {
             stepAside(directory);
         }
+        if (directory != null && context.transport().voters().isSet()) {
+            checkCertificate(directory);
+        }
         stopIfOutdated();
         own.noteVoterAddresses();
     }
@@ -314,10 +369,9 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         wasOutdated = isOutdated;
     }
 
-    /** It hears of everything on the loop. */
     @Override
     public long nanosUntilDue() {
-        return NEVER;
+        return unusedSeat.nanosUntilDue(System.nanoTime());
     }
 
     private void stepAside(DataDirectory directory) {

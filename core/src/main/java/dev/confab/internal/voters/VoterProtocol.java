@@ -8,6 +8,7 @@ import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.transport.ConnectionState;
 import dev.confab.internal.gossip.transport.OutboundConnectionEvent;
 import dev.confab.internal.gossip.transport.Transport;
+import dev.confab.internal.gossip.transport.VoterNames;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.local.DataDirectory;
@@ -72,7 +73,11 @@ public final class VoterProtocol implements Steppable {
         this.nanoTime = nanoTime;
         this.lastTidyNanos = nanoTime.getAsLong();
         this.peerAvailability = new PeerAvailability(
-                gossip::members, voterLifecycle.self().node(), peerProgress, voterLifecycle::rules);
+                gossip::members,
+                voterLifecycle.self().node(),
+                peerProgress,
+                voterLifecycle::rules,
+                transport.voters().isSet() ? transport.connected() : null);
         Supplier<VoterPolicy> policy = () -> new VoterPolicy(
                 target(context.options(), context.directory()),
                 context.options().voterPatience());
@@ -85,6 +90,7 @@ public final class VoterProtocol implements Steppable {
                 this::others,
                 inRollouts,
                 this::invite,
+                this::objectionToCertificate,
                 shortage,
                 loop,
                 scale);
@@ -208,6 +214,19 @@ public final class VoterProtocol implements Steppable {
                 .thenApply(objection -> objection.isEmpty() ? Optional.empty() : Optional.of(objection));
     }
 
+    /** Why that node's certificate keeps it from voting; empty if it does not. */
+    private Optional<String> objectionToCertificate(PeerId node) {
+        VoterNames names = transport.voters();
+        if (!names.isSet() || transport.connected().voter(node).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(transport
+                .connected()
+                .named(node)
+                .map(names::objection)
+                .orElse("no node of that name is connected with a voter's certificate, one of " + names.names()));
+    }
+
     /** Fails for a node of a release before 0.3.0. */
     private CompletableFuture<Boolean> hasDirectory(VoterId id) {
         return request(id.node(), DIRECTORY, new byte[0]).thenApply(answer -> answer.length > 0 && answer[0] == 1);
@@ -233,7 +252,7 @@ public final class VoterProtocol implements Steppable {
     }
 
     private List<PeerId> peers() {
-        return gossip.peers().stream().map(Member::id).toList();
+        return gossip.voterCandidates().stream().map(Member::id).toList();
     }
 
     private List<PeerAvailability.Sight> others() {

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -44,6 +45,7 @@ final class VoterReconciler {
     private final Supplier<List<PeerAvailability.Sight>> sights;
     private final Supplier<Set<PeerId>> inRollouts;
     private final BiFunction<VoterId, Voters, CompletableFuture<Optional<String>>> invite;
+    private final Function<PeerId, Optional<String>> certificateObjection;
     private final VoterShortage shortage;
     private final Executor loop;
     private final PendingVoterChanges waiting;
@@ -62,6 +64,7 @@ final class VoterReconciler {
      * @param policy decides, by what is known of the cluster by now
      * @param inRollouts the nodes that have candidates of a rollout
      * @param invite asks a node to listen to these voters; a future of why it cannot, absent where it does
+     * @param certificateObjection why a node's certificate keeps it from voting; empty if it does not
      * @param loop the node loop, to which the outcomes of steps come back
      */
     VoterReconciler(
@@ -71,6 +74,7 @@ final class VoterReconciler {
             Supplier<List<PeerAvailability.Sight>> sights,
             Supplier<Set<PeerId>> inRollouts,
             BiFunction<VoterId, Voters, CompletableFuture<Optional<String>>> invite,
+            Function<PeerId, Optional<String>> certificateObjection,
             VoterShortage shortage,
             Executor loop,
             TimeoutScale scale) {
@@ -80,6 +84,7 @@ final class VoterReconciler {
         this.sights = sights;
         this.inRollouts = inRollouts;
         this.invite = invite;
+        this.certificateObjection = certificateObjection;
         this.shortage = shortage;
         this.loop = loop;
         this.waiting = new PendingVoterChanges(scale);
@@ -149,6 +154,10 @@ final class VoterReconciler {
                 .findFirst();
         if (node.equals(self.node()) || id.filter(voters::isVoting).isPresent()) {
             return CompletableFuture.completedFuture(null);
+        }
+        Optional<String> objection = certificateObjection.apply(node);
+        if (objection.isPresent()) {
+            return refused("node " + node + " cannot vote: " + objection.get());
         }
         if (inRollouts.get().contains(node)) {
             return refused("node " + node

@@ -37,7 +37,7 @@ final class PeerAvailabilityTest {
     private final PeerProgress peerProgress = new PeerProgress();
     private int rules = 1;
     private final PeerAvailability peerAvailability =
-            new PeerAvailability(() -> members, PeerId.of("a"), peerProgress, () -> rules);
+            new PeerAvailability(() -> members, PeerId.of("a"), peerProgress, () -> rules, null);
 
     @Test
     void shouldCountFromWhenAVoterWasFirstHeldForDead() {

@@ -45,6 +45,7 @@ final class VoterReconcilerTest {
                 invited.add(id);
                 return answers.apply(id);
             },
+            node -> Optional.empty(),
             shortage,
             Runnable::run,
             TimeoutScale.NONE);
