@@ -143,7 +143,10 @@ final class VoterReconciler {
             case PROMOTE -> promote(voters, request.node(), nowNanos);
             case RELEASE -> release(voters, request.node(), nowNanos);
             case DEMOTE -> demote(ledger, voters, request.node(), nowNanos);
-            case LEAD -> lead(ledger, voters, request.node());
+            case LEAD ->
+                request.node().equals(self.node())
+                        ? CompletableFuture.completedFuture(null)
+                        : lead(ledger, voters, request.node());
         };
     }
 
