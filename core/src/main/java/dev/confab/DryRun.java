@@ -23,8 +23,8 @@ import java.util.TreeMap;
  * @param revision where this node was
  * @param outcome what the write's future would complete with; absent where it would fail. The revision of a commit is the next one,
  *     its token {@code Token.NOWHERE}
- * @param failure what that future would fail with: a {@code LimitExceededException}, or an {@code InvalidValueException} with all
- *     that is wrong
+ * @param failure what that future would fail with: a {@code LimitExceededException}, an {@code InvalidValueException} with all
+ *     that is wrong, or a {@code PermissionDeniedException} for this node's certificate. The grants of a token are not checked
  * @param differences what would change, by namespace; also where it is refused because values break rules. Of what takes effect
  *     later: what it would change now
  */

@@ -2,7 +2,9 @@ package dev.confab;
 
 import dev.confab.access.Credential;
 import dev.confab.internal.node.Node;
+import dev.confab.internal.permissions.Permissions;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.write.BearerToken;
 import dev.confab.internal.write.Requester;
 import dev.confab.model.Outcome;
@@ -73,8 +75,11 @@ record WriteContext(
         return node.calls().answer(() -> request(call));
     }
 
-    /** What the command would do, by what this node has now. */
+    /** What the command would do, by what this node has now. Only the leader knows who a token is, so grants are checked only without one. */
     DryRun dryRun(Command command) {
-        return DryRun.of(node.rehearse(author, reason, command));
+        DryRunEvaluation evaluation = node.rehearse(author, reason, command);
+        Permissions permissions = node.permissions();
+        boolean knowsCaller = credential == null && permissions.voters().isSet();
+        return DryRun.of(knowsCaller ? evaluation.sentBy(permissions.self(), command) : evaluation);
     }
 }

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three voters and a tenant's follower, with TLS and tokens. Each test has namespaces of its own. */
 @Tag("cluster")
+@Tag("slow")
 final class AccessTest {
 
     private static final String ORDERS = "cert:orders.acme.example";
@@ -124,6 +125,8 @@ final class AccessTest {
                         .anyMatch(
                                 entry -> !entry.isCommitted() && entry.author().equals("alice (via " + ORDERS + ")")));
         assertThat(orders.map("denied").get("k")).isEmpty();
+        assertThat(orders.transaction().put("denied", "k", "v").dryRun().failure())
+                .containsInstanceOf(PermissionDeniedException.class);
     }
 
     @Test
