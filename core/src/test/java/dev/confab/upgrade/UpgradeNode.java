@@ -9,8 +9,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** One life of a node, in a JVM with the classes of one release. Confined to the test's thread. */
 final class UpgradeNode {
@@ -27,10 +29,11 @@ final class UpgradeNode {
         this.process = process;
     }
 
-    /** Does not wait for it to be ready. */
-    static UpgradeNode launch(NodeRun life, Release release, String address, List<String> seeds, Path home) {
+    /** Does not wait for it to be ready. For TLS it takes the files of certificate, key and authority. */
+    static UpgradeNode launch(
+            NodeRun life, Release release, String address, List<String> seeds, Path home, Path... tls) {
         Path log = home.resolve(life.node() + "-" + life.number() + "-" + release.name() + ".log");
-        List<String> command = List.of(
+        List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
@@ -44,7 +47,8 @@ final class UpgradeNode {
                 life.node(),
                 address,
                 String.join(",", seeds),
-                home.resolve(life.node()).toString());
+                home.resolve(life.node()).toString()));
+        Stream.of(tls).map(Path::toString).forEach(command::add);
         return new UpgradeNode(release, log, NodeProcess.start(life, command, Map.of(), log, (who, line) -> {}));
     }
 

@@ -5,6 +5,7 @@ import dev.confab.ConfabOptions;
 import dev.confab.ConfigMap;
 import dev.confab.Status;
 import dev.confab.faulttest.history.HistoryCodec;
+import dev.confab.gossip.transport.Tls;
 import dev.confab.settings.Setting;
 import dev.confab.watch.Watch;
 import dev.confab.watch.WatchEvent;
@@ -55,17 +56,21 @@ final class UpgradeProgram {
                 .forEach(change -> heard.put(change.key(), change.newValue().orElse("removed")));
     }
 
-    /** Takes name, address, seeds apart by commas, and data directory. */
+    /** Takes name, address, seeds apart by commas, and data directory; for TLS also the files of certificate, key and authority. */
     public static void main(String[] arguments) throws IOException {
-        Confab confab = Confab.start(ConfabOptions.builder()
+        ConfabOptions.Builder options = ConfabOptions.builder()
                 .cluster("upgrade")
                 .node(arguments[0])
                 .listen(arguments[1])
                 .seeds(arguments[2].split(","))
                 .dataDirectory(Path.of(arguments[3]))
-                .writeDeadline(Duration.ofSeconds(30))
-                .insecure()
-                .build());
+                .writeDeadline(Duration.ofSeconds(30));
+        if (arguments.length > 4) {
+            options.tls(Tls.pem(Path.of(arguments[4]), Path.of(arguments[5]), Path.of(arguments[6])));
+        } else {
+            options.insecure();
+        }
+        Confab confab = Confab.start(options.build());
         confab.awaitReady(Duration.ofMinutes(1));
         answer("0", "ok");
         new UpgradeProgram(confab).obey();
