@@ -4,6 +4,7 @@ import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.ConfigMap;
 import dev.confab.format.ConfigFormat;
+import dev.confab.gossip.transport.Tls;
 import dev.confab.settings.Default;
 import java.io.InputStream;
 import java.net.ServerSocket;
@@ -46,6 +47,13 @@ public class Main {
         }
         try {
             System.out.println(ConfigFormat.YAML.parse("a.yml", "a: 1", Set.of()));
+        } catch (IllegalStateException e) {
+            System.out.println(e.getMessage());
+        }
+        Tls tls = Tls.pem(Path.of(arguments[1]), Path.of(arguments[2]), Path.of(arguments[3])).voters("voter");
+        try {
+            Confab.start(ConfabOptions.builder().tls(tls).tokens("issuer", "app", Path.of(arguments[4])).build()).close();
+            System.out.println("keys");
         } catch (IllegalStateException e) {
             System.out.println(e.getMessage());
         }

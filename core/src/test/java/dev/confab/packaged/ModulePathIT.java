@@ -3,9 +3,12 @@ package dev.confab.packaged;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.architecture.Layers;
+import dev.confab.testing.TestAuthority;
+import dev.confab.testing.TestIssuer;
 import java.io.File;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.spi.ToolProvider;
@@ -33,22 +36,30 @@ final class ModulePathIT {
         String[] compile = {"-p", modules, "-d", classes, SOURCES + "/module-info.java", SOURCES + "/app/Main.java"};
         assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, compile))
                 .isZero();
-        Path yaml = Path.of(org.snakeyaml.engine.v2.api.Load.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
+        Path yaml = jarOf(org.snakeyaml.engine.v2.api.Load.class);
+        Path nimbus = jarOf(com.nimbusds.jose.JWSObject.class);
         String[] main = {
-            modules, "-m", "app/app.Main", temporary.resolve("data").toString()
+            modules,
+            "-m",
+            "app/app.Main",
+            temporary.resolve("data").toString(),
+            TestAuthority.certificate("voter").toString(),
+            TestAuthority.key("voter").toString(),
+            TestAuthority.authority().toString(),
+            Path.of(new TestIssuer(temporary).options().keys()).toString()
         };
 
         ChildJvm.Ended alone = ChildJvm.sameJdk().run("-p", main);
-        ChildJvm.Ended restarted = ChildJvm.sameJdk().with(yaml).run("-p", main);
+        ChildJvm.Ended restarted = ChildJvm.sameJdk().with(yaml).with(nimbus).run("-p", main);
 
         assertThat(alone.err() + restarted.err()).isEmpty();
         assertThat(alone.out().lines().toList()).startsWith("Pool[size=4]", "twice 8", "page");
-        assertThat(alone.out()).contains("requires org.snakeyaml.engine");
-        assertThat(restarted.out().lines()).containsExactly("Pool[size=4]", "twice 8", "page", "{a=1}");
+        assertThat(alone.out()).contains("requires org.snakeyaml.engine", "requires com.nimbusds.jose.jwt");
+        assertThat(restarted.out().lines()).containsExactly("Pool[size=4]", "twice 8", "page", "{a=1}", "keys");
+    }
+
+    private static Path jarOf(Class<?> type) throws URISyntaxException {
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     }
 
     @Test

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cached keys of one issuer. Only tokens cause a read: one that no key verifies, or any if the keys are due for a refresh. No method
+ * The cached keys of one issuer. Nothing is polled: a token causes a read if no key verifies it or the keys are due for a refresh. No method
  * blocks. Thread-safe.
  */
 final class IssuerKeys {
@@ -143,8 +143,13 @@ final class IssuerKeys {
                         : "the token could not be verified: " + known.problem());
     }
 
+    /** Also starts another read if there is a problem, so that it ends even if no token arrives any more. */
     Optional<String> problem() {
-        return Optional.ofNullable(state.get().problem());
+        String problem = state.get().problem();
+        if (problem != null) {
+            var unused = read();
+        }
+        return Optional.ofNullable(problem);
     }
 
     private KeySet usable(State known) {
@@ -208,9 +213,10 @@ final class IssuerKeys {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // a future stands for its read
     private void finish(CompletableFuture<State> read) {
         synchronized (this) {
-            if (!read.equals(nextRead)) {
+            if (read != nextRead) {
                 return; // timed out or closed
             }
             nextRead = null;

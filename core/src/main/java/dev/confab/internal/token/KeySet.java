@@ -70,9 +70,11 @@ record KeySet(List<Key> keys, List<Skipped> skipped) {
     }
 
     private static Key key(JWK jwk) throws JOSEException {
-        if ((jwk.getKeyUse() != null && !jwk.getKeyUse().equals(KeyUse.SIGNATURE))
-                || (jwk.getKeyOperations() != null && !jwk.getKeyOperations().contains(KeyOperation.VERIFY))) {
-            throw new JOSEException("not meant for verifying signatures");
+        if (jwk.getKeyUse() != null && !jwk.getKeyUse().equals(KeyUse.SIGNATURE)) {
+            throw new JOSEException("meant for the use '" + jwk.getKeyUse() + "', not 'sig'");
+        }
+        if (jwk.getKeyOperations() != null && !jwk.getKeyOperations().contains(KeyOperation.VERIFY)) {
+            throw new JOSEException("meant for the operations " + jwk.getKeyOperations() + ", not verify");
         }
         Key key;
         if (jwk instanceof RSAKey rsa) {

@@ -145,7 +145,7 @@ public final class TokenVerifier implements AutoCloseable {
                 + ", keys from " + (KeySource.isFile(issuer) ? "a file" : issuer.keys());
     }
 
-    /** Returns what went wrong when keys were last read. Keys are read only when tokens arrive. */
+    /** Returns what went wrong when keys were last read. Never blocks. */
     public Optional<String> problem() {
         return issuers.values().stream()
                 .flatMap(keys -> keys.problem().stream())

@@ -229,7 +229,6 @@ final class KeyFileTest {
             Files.writeString(file, "{\"keys\": [");
             verification.advance(IssuerKeys.AGE_MAX.minusSeconds(2));
             verification.caller(cached);
-            assertThat(verification.verifier.problem()).get().asString().contains(ISSUER, "malformed JSON");
 
             verification.advance(Duration.ofSeconds(2));
             assertThat(verification.refusal(cached)).contains("cannot read the keys", "malformed JSON");
@@ -239,7 +238,22 @@ final class KeyFileTest {
 
             publish(OLD);
             assertAccepted(verification, OLD);
-            assertThat(verification.verifier.problem()).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldReportAProblemUntilTheKeysCanBeReadEvenIfNoTokenArrives() throws IOException {
+        try (Verification verification = start()) {
+            Files.delete(file);
+            verification.refusal(sign(NEW, claims()));
+            assertThat(verification.verifier.problem()).get().asString().contains(ISSUER, "does not exist");
+
+            publish(OLD);
+
+            await().pollInterval(Duration.ofMillis(5)).until(() -> {
+                verification.advance(IssuerKeys.READ_PAUSE);
+                return verification.verifier.problem().isEmpty();
+            });
         }
     }
 
