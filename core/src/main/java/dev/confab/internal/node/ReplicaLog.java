@@ -12,8 +12,10 @@ import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.CommitCodec;
 import dev.confab.internal.state.codec.StateCodec;
+import dev.confab.model.ChainMismatchException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,6 +62,25 @@ public final class ReplicaLog implements EntryLog {
             };
         } catch (MalformedException e) {
             return Result.CLASH;
+        }
+    }
+
+    /** The hash covers the decoded commit, so the bytes, which are stored and passed on, must be its very encoding. */
+    @Override
+    public boolean isContinuedBy(List<Entry> entries) {
+        Head before = head();
+        try {
+            for (Entry entry : entries) {
+                Commit commit = CommitCodec.decode(entry.bytes());
+                commit.requireFollows(before);
+                if (!commit.head().equals(entry.head()) || !Arrays.equals(CommitCodec.encode(commit), entry.bytes())) {
+                    return false;
+                }
+                before = commit.head();
+            }
+            return true;
+        } catch (MalformedException | ChainMismatchException | IllegalArgumentException e) {
+            return false;
         }
     }
 

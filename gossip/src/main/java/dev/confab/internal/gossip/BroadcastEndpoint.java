@@ -12,8 +12,11 @@ import dev.confab.internal.gossip.broadcast.BroadcastTree;
 import dev.confab.internal.gossip.broadcast.Entry;
 import dev.confab.internal.gossip.broadcast.EntryLog;
 import dev.confab.internal.gossip.broadcast.OutgoingBroadcast;
+import dev.confab.internal.gossip.broadcast.Sender;
+import dev.confab.internal.gossip.broadcast.VoterTrust;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.transport.Hello;
+import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.text.Log;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +26,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The broadcast on the line, among those whom the membership knows. Confined to the node loop. */
-final class BroadcastEndpoint implements BroadcastHost {
+final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results {
 
     private static final Log log = Log.of(BroadcastEndpoint.class);
     private static final String MESSAGES = "gossip.broadcast";
@@ -38,18 +41,23 @@ final class BroadcastEndpoint implements BroadcastHost {
     private final MembershipEndpoint membership;
     private final GossipMessenger gossipMessenger;
     private final GossipListener listener;
+    private final @Nullable VoterTrust voterTrust;
     private @Nullable BroadcastTree broadcastTree;
     private long rosterChanges;
 
     BroadcastEndpoint(
             EntryLog entries,
+            Transport transport,
             MembershipEndpoint membership,
+            VoterFinder voterFinder,
             GossipMessenger gossipMessenger,
             Random random,
             GossipListener listener) {
         this.membership = membership;
         this.gossipMessenger = gossipMessenger;
         this.listener = listener;
+        this.voterTrust =
+                transport.voters().isSet() ? new CertificateTrust(transport, membership, voterFinder, this) : null;
         BroadcastOptions limits = BroadcastOptions.builder()
                 .rangeBytesMax(PUSH_BYTES_MAX)
                 .snapshotBytesMax(SNAPSHOT_BYTES_MAX)
@@ -62,8 +70,8 @@ final class BroadcastEndpoint implements BroadcastHost {
                 MESSAGES,
                 BroadcastCodec::decode,
                 (from, message) -> broadcast
-                        .onMessage(from.node(), message, gossipMessenger.nanoTime())
-                        .forEach(out -> send(out, peer -> addressOf(from, peer))));
+                        .onMessage(sender(from), message, gossipMessenger.nanoTime())
+                        .forEach(out -> send(out, from)));
     }
 
     void onTick() {
@@ -112,9 +120,29 @@ final class BroadcastEndpoint implements BroadcastHost {
 
     /** As {@link #heardHead(PeerId, Head)}, by a message of somebody whom this node's table need not have yet. */
     void heardHead(Hello by, PeerId from, Head head) {
-        broadcast
-                .onMissing(from, head, gossipMessenger.nanoTime())
-                .forEach(out -> send(out, peer -> addressOf(by, peer)));
+        Sender sender = from.equals(by.node()) ? sender(by) : new Sender(from, voterTrust == null, false);
+        broadcast.onMissing(sender, head, gossipMessenger.nanoTime()).forEach(out -> send(out, by));
+    }
+
+    private Sender sender(Hello from) {
+        return new Sender(from.node(), gossipMessenger.voters().believes(from), from.wantsSignatures());
+    }
+
+    @Override
+    public @Nullable VoterTrust voterTrust() {
+        return voterTrust;
+    }
+
+    @Override
+    public void onSigned(byte @Nullable [] signature) {
+        gossipMessenger.run(
+                () -> broadcast.onSigned(signature, gossipMessenger.nanoTime()).forEach(this::send));
+    }
+
+    @Override
+    public void onVerified(boolean isValid) {
+        gossipMessenger.run(
+                () -> broadcast.onVerified(isValid, gossipMessenger.nanoTime()).forEach(this::send));
     }
 
     @Override
@@ -150,9 +178,21 @@ final class BroadcastEndpoint implements BroadcastHost {
         log.warn("[{}] a snapshot at {} from {} was refused: {}; another peer is asked", self(), head, peer, reason);
     }
 
-    /** Who asks is answered where it says that it is: it may be too new for this node's table. */
-    private Optional<Address> addressOf(Hello from, PeerId peer) {
-        return peer.equals(from.node()) ? Optional.of(from.advertised()) : membership.addressOf(peer);
+    /**
+     * Who asks is answered where it says that it is: it may be too new for this node's table. But a peer that is not believed must not draw
+     * to itself what is meant for a voter, or for a child in the tree, by taking that node's name.
+     */
+    private void send(OutgoingBroadcast out, Hello cause) {
+        BroadcastMessage content =
+                out.message() instanceof BroadcastMessage.Signed signed ? signed.message() : out.message();
+        boolean isTakenAtItsWord = content instanceof BroadcastMessage.Answer
+                || gossipMessenger.voters().believes(cause);
+        send(out, peer -> {
+            Optional<Address> said = Optional.of(cause.advertised()).filter(any -> peer.equals(cause.node()));
+            return isTakenAtItsWord
+                    ? said.or(() -> membership.addressOf(peer))
+                    : membership.addressOf(peer).or(() -> said);
+        });
     }
 
     private void send(OutgoingBroadcast out) {

@@ -62,7 +62,8 @@ public final class Gossip implements Steppable {
         this.formation = new FormationEndpoint(formation, gossipMessenger, listener::onFormation);
         this.membership = new MembershipEndpoint(self, options, entries, viewAge, gossipMessenger, random, listener);
         this.voterFinder = new VoterFinder(transport, membership, gossipMessenger);
-        this.broadcast = new BroadcastEndpoint(entries, membership, gossipMessenger, random, listener);
+        this.broadcast =
+                new BroadcastEndpoint(entries, transport, membership, voterFinder, gossipMessenger, random, listener);
     }
 
     /** Begins to hear what others say; the listener must be ready by now. Call it once. */
@@ -99,7 +100,7 @@ public final class Gossip implements Steppable {
         broadcast.publish(entries);
     }
 
-    /** Takes in an entry that came by another way than a push, as with the answer to a write. */
+    /** Takes in an entry that came by another way than a push, as with the answer to a write. It is believed. */
     public void heard(PeerId from, Entry entry) {
         broadcast.heard(from, entry);
     }

@@ -5,14 +5,19 @@ import dev.confab.gossip.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings every entry to every peer's log. A new entry is pushed at once down the tree of the {@link BroadcastTree}; each node brings on
  * what its log has verified, without a timer on the way. Timers only repair: heads are told along {@link HeadAnnouncer other
  * links}, and by the membership with every probe, and whoever misses something pulls it from a peer that is ahead, with one
  * request at a time; see {@link Puller}. Messages may be lost, late, doubled and out of order: the log checks each entry, and
- * heads are told over and over. Confined to the node loop.
+ * heads are told over and over.
+ *
+ * <p>With a {@link VoterTrust}, the log gets only what came straight from a voter or leads to a head that a voter signed: see {@link
+ * FollowerMessages}. Confined to the node loop.
  */
 public final class Broadcast {
 
@@ -25,9 +30,11 @@ public final class Broadcast {
     private final EntryReceiver entryReceiver;
     private final PushPeers pushPeers;
     private final HeadAnnouncer headAnnouncer;
-    private final FanoutLoad fanoutLoad;
+    private final RecentSignatures signatures = new RecentSignatures();
+    private final Pusher pusher;
     private final Puller puller;
     private final PullAnswers answers;
+    private final @Nullable FollowerMessages followers;
 
     /** @param random numbers the requests and chooses whom to ask */
     public Broadcast(EntryLog log, BroadcastHost host, BroadcastOptions options, Random random) {
@@ -40,9 +47,14 @@ public final class Broadcast {
         this.entryReceiver = new EntryReceiver(log, heads, early, forwardQueue);
         this.pushPeers = new PushPeers(options);
         this.headAnnouncer = new HeadAnnouncer(options, log.head());
-        this.fanoutLoad = new FanoutLoad(options);
+        FanoutLoad fanoutLoad = new FanoutLoad(options);
+        this.pusher = new Pusher(forwardQueue, host, pushPeers, fanoutLoad, signatures);
         this.puller = new Puller(entryReceiver, host, options, heads, new PendingPull(random));
-        this.answers = new PullAnswers(log, host, options, fanoutLoad);
+        this.answers = new PullAnswers(log, host, options, fanoutLoad, signatures);
+        VoterTrust trust = host.voterTrust();
+        this.followers = trust == null
+                ? null
+                : new FollowerMessages(entryReceiver, puller, signatures, new VerificationQueue(trust, options));
     }
 
     /** How far this node has come; what the membership's probes carry. */
@@ -88,44 +100,61 @@ public final class Broadcast {
         return pushPeers.isAwaiting() || headAnnouncer.isPending(log.head()) || puller.isBusy();
     }
 
-    /** Takes in what a peer said of its head; told by the membership. */
+    /** Takes in what a peer that is believed said of its head. */
     public List<OutgoingBroadcast> onHead(PeerId from, Head head, long nowNanos) {
-        pushPeers.heard(from);
-        boolean mayBeUnderWay = Distance.isNear(log.head(), head);
-        heads.heard(from, head, log.head(), mayBeUnderWay ? nowNanos + options.graceNanos() : nowNanos);
+        onNews(Sender.believed(from), head, nowNanos);
         return puller.pullIfBehind(nowNanos);
+    }
+
+    /** As {@link #onMissing(Sender, Head, long)}, for a peer that is believed. */
+    public List<OutgoingBroadcast> onMissing(PeerId from, Head head, long nowNanos) {
+        return onMissing(Sender.believed(from), head, nowNanos);
     }
 
     /** The peer has come that far, and what is missing here is wanted at once. */
-    public List<OutgoingBroadcast> onMissing(PeerId from, Head head, long nowNanos) {
-        heads.heard(from, head, log.head(), nowNanos);
+    public List<OutgoingBroadcast> onMissing(Sender from, Head head, long nowNanos) {
+        heard(from, head, nowNanos);
         return puller.pullIfBehind(nowNanos);
     }
 
-    /** Takes in a message. */
+    /** Takes in a message of a peer that is believed and wants no signatures. */
     public List<OutgoingBroadcast> onMessage(PeerId from, BroadcastMessage message, long nowNanos) {
+        return onMessage(Sender.believed(from), message, nowNanos);
+    }
+
+    /** Takes in a message. */
+    public List<OutgoingBroadcast> onMessage(Sender from, BroadcastMessage message, long nowNanos) {
         List<OutgoingBroadcast> out = new ArrayList<>();
-        pushPeers.heard(from);
-        if (message instanceof BroadcastMessage.Push push) {
-            onPush(from, push, nowNanos);
-        } else if (message instanceof BroadcastMessage.News told) {
-            out.addAll(onHead(from, told.head(), nowNanos));
-        } else if (message instanceof BroadcastMessage.Pull pull) {
-            out.add(OutgoingBroadcast.of(from, answers.answer(from, pull, nowNanos)));
-        } else if (message instanceof BroadcastMessage.PullChunk pull) {
-            out.add(OutgoingBroadcast.of(from, answers.answer(from, pull, nowNanos)));
-        } else if (message instanceof BroadcastMessage.Range range) {
-            puller.onRange(from, range, nowNanos);
-        } else if (message instanceof BroadcastMessage.Later later) {
-            puller.onLater(from, later, nowNanos);
-        } else if (message instanceof BroadcastMessage.SnapshotOffer offer) {
-            puller.onOffer(from, offer);
-        } else if (message instanceof BroadcastMessage.Chunk chunk) {
-            puller.onChunk(from, chunk);
+        pushPeers.heard(from.node());
+        BroadcastMessage content = message instanceof BroadcastMessage.Signed signed ? signed.message() : message;
+        if (content instanceof BroadcastMessage.Push push
+                && !push.forwardScope().hasEnded()) {
+            headAnnouncer.confirm(from.node());
         }
-        out.addAll(broughtOn(nowNanos));
-        out.addAll(puller.pullIfBehind(nowNanos));
-        return out;
+        if (message instanceof BroadcastMessage.News told) {
+            onNews(from, told.head(), nowNanos);
+            out.addAll(puller.pullIfBehind(nowNanos));
+        } else if (message instanceof BroadcastMessage.Pull pull) {
+            out.add(OutgoingBroadcast.of(from.node(), answers.answer(from, pull, nowNanos)));
+        } else if (message instanceof BroadcastMessage.PullChunk pull) {
+            out.add(OutgoingBroadcast.of(from.node(), answers.answer(from, pull, nowNanos)));
+        } else if (from.isBelieved()) {
+            onBelieved(from.node(), message, nowNanos);
+        } else {
+            Objects.requireNonNull(followers).onMessage(from, message, nowNanos);
+        }
+        return goOn(out, nowNanos);
+    }
+
+    /** Takes the result of {@link VoterTrust#sign}: null if signing failed. */
+    public List<OutgoingBroadcast> onSigned(byte @Nullable [] signature, long nowNanos) {
+        return goOn(new ArrayList<>(pusher.onSigned(signature, nowNanos)), nowNanos);
+    }
+
+    /** Takes the result of {@link VoterTrust#verify}. */
+    public List<OutgoingBroadcast> onVerified(boolean isValid, long nowNanos) {
+        Objects.requireNonNull(followers).onVerified(isValid, nowNanos);
+        return goOn(new ArrayList<>(), nowNanos);
     }
 
     /** A message to the peer could not be sent, as when too much waits for it: it is told heads only, and not waited for. */
@@ -148,31 +177,55 @@ public final class Broadcast {
         return answers.snapshotsKept();
     }
 
-    private void onPush(PeerId from, BroadcastMessage.Push push, long nowNanos) {
-        if (!push.forwardScope().hasEnded()) {
-            headAnnouncer.confirm(from);
+    private void onNews(Sender from, Head head, long nowNanos) {
+        pushPeers.heard(from.node());
+        boolean mayBeUnderWay = Distance.isNear(log.head(), head);
+        heard(from, head, mayBeUnderWay ? nowNanos + options.graceNanos() : nowNanos);
+    }
+
+    private void heard(Sender from, Head head, long askableNanos) {
+        if (from.isBelieved()) {
+            puller.onBelieved(from.node());
+            heads.heard(from.node(), head, log.head(), askableNanos);
+        } else {
+            puller.onUnprovenHead(from.node(), head, from.wantsSignatures(), askableNanos);
         }
-        for (Entry entry : push.entries()) {
-            entryReceiver.take(from, push.forwardScope(), entry);
-            heads.atLeast(from, entry.head(), log.head(), nowNanos);
+    }
+
+    private void onBelieved(PeerId from, BroadcastMessage message, long nowNanos) {
+        puller.onBelieved(from);
+        if (message instanceof BroadcastMessage.Signed signed) {
+            signatures.add(signed.message().lastHead(), signed.signature());
+            onBelieved(from, signed.message(), nowNanos);
+        } else if (message instanceof BroadcastMessage.Push push) {
+            for (Entry entry : push.entries()) {
+                entryReceiver.take(from, push.forwardScope(), entry);
+                heads.atLeast(from, entry.head(), log.head(), nowNanos);
+            }
+        } else if (message instanceof BroadcastMessage.Range range) {
+            puller.onRange(from, range, nowNanos);
+        } else if (message instanceof BroadcastMessage.Later later) {
+            puller.onLater(from, later, nowNanos);
+        } else if (message instanceof BroadcastMessage.SnapshotOffer offer) {
+            puller.onOffer(from, offer);
+        } else if (message instanceof BroadcastMessage.Chunk chunk) {
+            puller.onChunk(from, chunk);
         }
+    }
+
+    /** Adds what can be forwarded by now, and the next pull. */
+    private List<OutgoingBroadcast> goOn(List<OutgoingBroadcast> out, long nowNanos) {
+        out.addAll(broughtOn(nowNanos));
+        out.addAll(puller.pullIfBehind(nowNanos));
+        return out;
     }
 
     /** Whatever this node can vouch for by now goes to its share of the peers. */
     private List<OutgoingBroadcast> broughtOn(long nowNanos) {
-        entryReceiver.drain();
-        List<OutgoingBroadcast> out = new ArrayList<>();
-        for (ForwardQueue.Batch batch : forwardQueue.take()) {
-            ForwardTargets share = host.broadcastTree().share(host.self(), batch.forwardScope(), pushPeers::isQuiet);
-            fanoutLoad.pushed(share.to().size(), batch.forwardScope().isBeginning(), nowNanos);
-            if (!share.forwardScope().hasEnded()) {
-                pushPeers.await(share.to(), nowNanos);
-            }
-            if (!share.to().isEmpty()) {
-                out.add(new OutgoingBroadcast(
-                        share.to(), new BroadcastMessage.Push(share.forwardScope(), batch.entries())));
-            }
+        if (followers != null) {
+            followers.forwardOwed();
         }
-        return out;
+        entryReceiver.drain();
+        return pusher.push(nowNanos);
     }
 }

@@ -8,7 +8,9 @@ import dev.confab.internal.gossip.broadcast.BroadcastMessage.Pull;
 import dev.confab.internal.gossip.broadcast.BroadcastMessage.PullChunk;
 import dev.confab.internal.gossip.broadcast.BroadcastMessage.Push;
 import dev.confab.internal.gossip.broadcast.BroadcastMessage.Range;
+import dev.confab.internal.gossip.broadcast.BroadcastMessage.Signed;
 import dev.confab.internal.gossip.broadcast.BroadcastMessage.SnapshotOffer;
+import dev.confab.internal.gossip.broadcast.BroadcastMessage.WithEntries;
 import dev.confab.internal.gossip.wire.HeadCodec;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.gossip.wire.MessageReader;
@@ -26,6 +28,9 @@ public final class BroadcastCodec {
     /** The largest chunk that travels: 4 MiB. */
     public static final int CHUNK_BYTES_MAX = 4 << 20;
 
+    /** The largest signature with its certificates: 64 KiB, twice what the JDK takes in a TLS handshake. */
+    static final int SIGNATURE_BYTES_MAX = 64 << 10;
+
     private static final int VERSION = 1;
     private static final int PUSH_TO_NOBODY_ELSE = 1; // as it was before there was a tree
     private static final int PULL = 2;
@@ -36,13 +41,21 @@ public final class BroadcastCodec {
     private static final int PUSH = 7;
     private static final int NEWS = 8;
     private static final int LATER = 9;
+    private static final int SIGNED = 10;
 
     private BroadcastCodec() {}
 
     /** Returns the message's bytes. */
     public static byte[] encode(BroadcastMessage message) {
         WireWriter writer = WireWriter.create().writeByte(VERSION);
-        if (message instanceof Push push) {
+        write(writer, message);
+        return writer.toBytes();
+    }
+
+    private static void write(WireWriter writer, BroadcastMessage message) {
+        if (message instanceof Signed signed) {
+            write(writer.writeByte(SIGNED).writeBytes(signed.signature()), signed.message());
+        } else if (message instanceof Push push) {
             writePush(writer, push);
         } else if (message instanceof News news) {
             HeadCodec.write(writer.writeByte(NEWS), news.head());
@@ -64,7 +77,6 @@ public final class BroadcastCodec {
             writer.writeByte(CHUNK).writeLong(chunk.request()).writeCount(chunk.index());
             writer.writeInt(chunk.crc()).writeBytes(chunk.bytes());
         }
-        return writer.toBytes();
     }
 
     /**
@@ -79,12 +91,11 @@ public final class BroadcastCodec {
     private static BroadcastMessage read(WireReader reader) {
         int kind = reader.readByte();
         return switch (kind) {
-            case PUSH_TO_NOBODY_ELSE -> Push.toNobodyElse(readEntries(reader));
-            case PUSH -> new Push(readWay(reader), readEntries(reader));
+            case PUSH_TO_NOBODY_ELSE, PUSH, RANGE -> readWithEntries(kind, reader);
+            case SIGNED -> readSigned(reader);
             case NEWS -> new News(HeadCodec.read(reader));
             case LATER -> new Later(reader.readLong());
             case PULL -> new Pull(reader.readLong(), HeadCodec.read(reader), reader.readCount(Integer.MAX_VALUE));
-            case RANGE -> new Range(reader.readLong(), HeadCodec.read(reader), readEntries(reader));
             case SNAPSHOT_OFFER -> new SnapshotOffer(reader.readLong(), readLabel(reader));
             case PULL_CHUNK ->
                 new PullChunk(
@@ -99,6 +110,20 @@ public final class BroadcastCodec {
                         reader.readInt(),
                         reader.readBytes(CHUNK_BYTES_MAX));
             default -> throw new UnknownMessageException("broadcast messages of kind " + kind);
+        };
+    }
+
+    private static Signed readSigned(WireReader reader) {
+        byte[] signature = reader.readBytes(SIGNATURE_BYTES_MAX);
+        return new Signed(readWithEntries(reader.readByte(), reader), signature);
+    }
+
+    private static WithEntries readWithEntries(int kind, WireReader reader) {
+        return switch (kind) {
+            case PUSH_TO_NOBODY_ELSE -> Push.toNobodyElse(readEntries(reader));
+            case PUSH -> new Push(readWay(reader), readEntries(reader));
+            case RANGE -> new Range(reader.readLong(), HeadCodec.read(reader), readEntries(reader));
+            default -> throw new MalformedException("a signed message must be a push or a range, was of kind " + kind);
         };
     }
 

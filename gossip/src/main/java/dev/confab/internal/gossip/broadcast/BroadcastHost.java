@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.broadcast;
 
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
+import org.jspecify.annotations.Nullable;
 
 /** What {@link Broadcast} needs from, and tells to, the node around it. Called on the node loop; must not call back. */
 public interface BroadcastHost {
@@ -11,6 +12,11 @@ public interface BroadcastHost {
 
     /** All nodes that live, as far as is known here, this one among them. Asked often; the same one until that changes. */
     BroadcastTree broadcastTree();
+
+    /** Null if this node believes every member. Always the same. */
+    default @Nullable VoterTrust voterTrust() {
+        return null;
+    }
 
     /**
      * Two histories contradict each other: one revision with two chains, an entry that does not follow, or one epoch counter

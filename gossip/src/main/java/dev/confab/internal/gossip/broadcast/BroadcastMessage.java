@@ -8,12 +8,46 @@ import java.util.List;
  */
 public sealed interface BroadcastMessage {
 
+    /** A message that carries consecutive entries. */
+    sealed interface WithEntries extends BroadcastMessage {
+
+        List<Entry> entries();
+
+        /** The size of all entries. */
+        default long bytes() {
+            return entries().stream().mapToLong(entry -> entry.bytes().length).sum();
+        }
+
+        /** The head of the last entry; there must be one. */
+        default Head lastHead() {
+            return entries().get(entries().size() - 1).head();
+        }
+    }
+
+    /** The answer to a {@link Pull} or a {@link PullChunk}. */
+    sealed interface Answer extends BroadcastMessage {
+
+        /** The number of the request. */
+        long request();
+    }
+
+    /** Entries with a voter's signature of their last head. Sent only to peers that ask for signatures. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Signed(WithEntries message, byte[] signature) implements BroadcastMessage {
+
+        public Signed {
+            if (message.entries().isEmpty()) {
+                throw new IllegalArgumentException("a signed message must have an entry, had none");
+            }
+        }
+    }
+
     /**
      * New entries in their order, sent without being asked for: those that were committed together travel together.
      *
      * @param forwardScope how far the receiver is to bring them on; who is to confirms with {@link News}
      */
-    record Push(ForwardScope forwardScope, List<Entry> entries) implements BroadcastMessage {
+    record Push(ForwardScope forwardScope, List<Entry> entries) implements WithEntries {
 
         public Push {
             entries = List.copyOf(entries);
@@ -41,7 +75,7 @@ public sealed interface BroadcastMessage {
      *
      * @param head how far the sender has come
      */
-    record Range(long request, Head head, List<Entry> entries) implements BroadcastMessage {
+    record Range(long request, Head head, List<Entry> entries) implements WithEntries, Answer {
 
         /** How many entries travel in one message, of this kind or of {@link Push}. */
         public static final int ENTRIES_MAX = 4_096;
@@ -52,13 +86,13 @@ public sealed interface BroadcastMessage {
     }
 
     /** "I have done my part for now: ask another, or me later." Answers a {@link Pull} or a {@link PullChunk}. */
-    record Later(long request) implements BroadcastMessage {}
+    record Later(long request) implements Answer {}
 
     /**
      * "You are too far behind for entries; here is what I can send in chunks." Answers a {@link Pull}, and a {@link
      * PullChunk} for a snapshot that is no longer kept.
      */
-    record SnapshotOffer(long request, SnapshotId label) implements BroadcastMessage {}
+    record SnapshotOffer(long request, SnapshotId label) implements Answer {}
 
     /**
      * "I have come this far and am loading that snapshot, send me that chunk"; chunks count from 0. Answered by a {@link
@@ -71,5 +105,5 @@ public sealed interface BroadcastMessage {
      *
      * @param crc the CRC32C of the bytes
      */
-    record Chunk(long request, int index, int crc, byte[] bytes) implements BroadcastMessage {}
+    record Chunk(long request, int index, int crc, byte[] bytes) implements Answer {}
 }

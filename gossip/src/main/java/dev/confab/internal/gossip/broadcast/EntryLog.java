@@ -38,6 +38,12 @@ public interface EntryLog {
      */
     Result offer(Entry entry);
 
+    /**
+     * Whether these entries continue the log: each one's head is what its bytes and the head before it give. Changes nothing and raises no
+     * alarm, since the entries may be invented.
+     */
+    boolean isContinuedBy(List<Entry> entries);
+
     /** The present state. Costly, unless the log keeps it; asked for once per peer that needs it and head. */
     EntrySnapshot snapshot();
 

@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.broadcast;
 
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
+import java.util.List;
 
 /**
  * Offers entries to the log, keeps those that came before their turn, and hands to {@link ForwardQueue} what the log has verified:
@@ -40,10 +41,22 @@ final class EntryReceiver {
             if (entry.head().epoch().equals(log.head().epoch())) {
                 early.add(new EarlyEntries.Early(from, forwardScope, entry), log.head());
             }
-        } else if (result == EntryLog.Result.APPLIED || isOurs(entry)) {
+        } else if (result == EntryLog.Result.APPLIED || has(entry)) {
             forwardQueue.add(forwardScope, entry);
         }
         return result;
+    }
+
+    /** See {@link EntryLog#isContinuedBy}. */
+    boolean isContinuedBy(List<Entry> entries) {
+        return log.isContinuedBy(entries);
+    }
+
+    /** Forwards the log's entries after one revision and up to another, if it still has them. */
+    void forwardOwn(ForwardScope forwardScope, long after, long upTo) {
+        log.after(after, forwardQueue.bytesMax()).orElse(List.of()).stream()
+                .takeWhile(entry -> entry.revision() <= upTo)
+                .forEach(entry -> forwardQueue.add(forwardScope, entry));
     }
 
     /** Takes in what waits and can be applied now. */
@@ -65,7 +78,7 @@ final class EntryReceiver {
     }
 
     /** A known revision is vouched for only if it is this very entry. */
-    private boolean isOurs(Entry entry) {
+    boolean has(Entry entry) {
         Head head = entry.head();
         return head.equals(log.head())
                 || head.epoch().equals(log.head().epoch())

@@ -18,12 +18,19 @@ final class FanoutLoad {
     /** How long copies count: an answer may be lost, and be wanted again. */
     private static final long COPIES_NANOS = 1_000_000_000L;
 
+    /** How many bytes a voter sends per {@link #VOTER_WINDOW_NANOS} to those who believe only voters, beyond the last answer. */
+    static final int VOTER_BYTES_MAX = 4 << 20;
+
+    static final long VOTER_WINDOW_NANOS = 100_000_000L;
+
     private final long servedNanos;
     private final Map<PeerId, Long> served = new LinkedHashMap<>();
     private final Set<PeerId> sentAway = new LinkedHashSet<>();
     private int copies;
     private long copiesEndNanos;
     private boolean isOrigin;
+    private long voterBytes;
+    private long voterWindowEndNanos;
 
     FanoutLoad(BroadcastOptions options) {
         this.servedNanos = options.requestTimeoutNanos();
@@ -45,6 +52,19 @@ final class FanoutLoad {
             copiesEndNanos = nowNanos + COPIES_NANOS;
         }
         return copies < BroadcastTree.DIRECT_MAX && ++copies > 0;
+    }
+
+    /** Whether a voter may answer one more peer that believes only voters. Such a peer has few others to ask, so only bytes count. */
+    boolean hasVoterBytesLeft(long nowNanos) {
+        if (voterBytes == 0 || nowNanos - voterWindowEndNanos >= 0) {
+            voterBytes = 0;
+            voterWindowEndNanos = nowNanos + VOTER_WINDOW_NANOS;
+        }
+        return voterBytes < VOTER_BYTES_MAX;
+    }
+
+    void sentAsVoter(long bytes) {
+        voterBytes += bytes;
     }
 
     /** Whether a peer that is far behind may be served here and now. */

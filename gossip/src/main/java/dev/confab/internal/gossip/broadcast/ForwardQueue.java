@@ -11,7 +11,12 @@ import java.util.List;
 final class ForwardQueue {
 
     /** Entries with one way. */
-    record Batch(ForwardScope forwardScope, List<Entry> entries) {}
+    record Batch(ForwardScope forwardScope, List<Entry> entries) {
+
+        Head lastHead() {
+            return entries.get(entries.size() - 1).head();
+        }
+    }
 
     private final int bytesMax;
     private final List<Batch> batches = new ArrayList<>();
@@ -43,10 +48,18 @@ final class ForwardQueue {
         batch.entries().add(entry);
     }
 
-    /** Returns what has gathered, and begins anew. */
-    List<Batch> take() {
-        List<Batch> taken = List.copyOf(batches);
-        batches.clear();
-        return taken;
+    /** How many bytes of entries travel in one batch. */
+    int bytesMax() {
+        return bytesMax;
+    }
+
+    /** How many batches wait. */
+    int size() {
+        return batches.size();
+    }
+
+    /** Removes the oldest batch; there must be one. */
+    Batch remove() {
+        return batches.remove(0);
     }
 }

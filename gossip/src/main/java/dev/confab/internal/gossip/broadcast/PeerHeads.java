@@ -58,7 +58,8 @@ final class PeerHeads {
     void atLeast(PeerId peer, Head head, Head ours, long nowNanos) {
         Claim known = claims.get(peer);
         if (!head.isBehind(ours)) {
-            heard(peer, known != null && head.isBehind(known.head()) ? known.head() : head, ours, nowNanos);
+            boolean isKnownFurther = known != null && head.isBehind(known.head()) && !contradicts(known.head(), ours);
+            heard(peer, isKnownFurther ? known.head() : head, ours, nowNanos);
         }
     }
 
@@ -69,6 +70,11 @@ final class PeerHeads {
             BoundedSets.trim(clashing, peersMax);
             host.onClash(peer, theirs, ours);
         }
+    }
+
+    /** Forgets the claim, unless its peer has named another head since. */
+    void forget(Claim claim) {
+        claims.computeIfPresent(claim.peer(), (peer, known) -> known.head().equals(claim.head()) ? null : known);
     }
 
     /** The peer was asked and did not bring this node forward: while there are others, they are asked. */

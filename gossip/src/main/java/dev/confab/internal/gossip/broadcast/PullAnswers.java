@@ -4,8 +4,13 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Answers those who are behind: with entries where it can, with a snapshot where it must. Confined to the node loop. */
+/**
+ * Answers those who are behind: with entries where it can, with a snapshot where it must. To a peer that believes only voters, a follower
+ * sends only entries that end at a signature. Confined to the node loop.
+ */
 final class PullAnswers {
 
     private final EntryLog log;
@@ -13,30 +18,81 @@ final class PullAnswers {
     private final BroadcastOptions options;
     private final FanoutLoad fanoutLoad;
     private final ServedSnapshots snapshots;
+    private final RecentSignatures signatures;
+    private final @Nullable VoterTrust trust;
 
-    PullAnswers(EntryLog log, BroadcastHost host, BroadcastOptions options, FanoutLoad fanoutLoad) {
+    PullAnswers(
+            EntryLog log,
+            BroadcastHost host,
+            BroadcastOptions options,
+            FanoutLoad fanoutLoad,
+            RecentSignatures signatures) {
         this.log = log;
         this.host = host;
         this.options = options;
         this.fanoutLoad = fanoutLoad;
         this.snapshots = new ServedSnapshots(log, options);
+        this.signatures = signatures;
+        this.trust = host.voterTrust();
     }
 
-    BroadcastMessage answer(PeerId from, BroadcastMessage.Pull pull, long nowNanos) {
-        Head have = pull.have();
-        if (!have.isBehind(log.head())) {
+    BroadcastMessage answer(Sender from, BroadcastMessage.Pull pull, long nowNanos) {
+        if (!pull.have().isBehind(log.head())) {
             return new BroadcastMessage.Range(pull.request(), log.head(), List.of());
         }
-        boolean isServed =
-                Distance.isNear(have, log.head()) ? fanoutLoad.takesOneMore(nowNanos) : serves(from, nowNanos);
-        return isServed ? following(pull, nowNanos) : new BroadcastMessage.Later(pull.request());
+        if (trust != null && from.wantsSignatures()) {
+            return trust.isVoter()
+                    ? asVoter(pull.request(), () -> following(pull, nowNanos), nowNanos)
+                    : asFollower(from.node(), pull, nowNanos);
+        }
+        return serves(from.node(), pull, nowNanos)
+                ? following(pull, nowNanos)
+                : new BroadcastMessage.Later(pull.request());
+    }
+
+    BroadcastMessage answer(Sender from, BroadcastMessage.PullChunk pull, long nowNanos) {
+        if (trust != null && from.wantsSignatures()) {
+            return trust.isVoter()
+                    ? asVoter(pull.request(), () -> chunk(pull, nowNanos), nowNanos)
+                    : new BroadcastMessage.Later(pull.request());
+        }
+        return serves(from.node(), nowNanos) ? chunk(pull, nowNanos) : new BroadcastMessage.Later(pull.request());
+    }
+
+    void onTick(long nowNanos) {
+        snapshots.onTick(nowNanos);
+    }
+
+    int snapshotsKept() {
+        return snapshots.size();
+    }
+
+    /** A range gets its signature if there is one, so that the receiver can pass it on. */
+    private BroadcastMessage asVoter(long request, Supplier<BroadcastMessage> answering, long nowNanos) {
+        if (!fanoutLoad.hasVoterBytesLeft(nowNanos)) {
+            return new BroadcastMessage.Later(request);
+        }
+        BroadcastMessage answer = answering.get();
+        if (answer instanceof BroadcastMessage.Range range) {
+            fanoutLoad.sentAsVoter(range.bytes());
+            return signatures.attachTo(range);
+        }
+        if (answer instanceof BroadcastMessage.Chunk chunk) {
+            fanoutLoad.sentAsVoter(chunk.bytes().length);
+        }
+        return answer;
+    }
+
+    private BroadcastMessage asFollower(PeerId from, BroadcastMessage.Pull pull, long nowNanos) {
+        List<Entry> signed =
+                signatures.signedPart(entriesAfter(pull.have(), pull.bytesMax()).orElse(List.of()));
+        return !signed.isEmpty() && serves(from, pull, nowNanos)
+                ? signatures.attachTo(new BroadcastMessage.Range(pull.request(), log.head(), signed))
+                : new BroadcastMessage.Later(pull.request());
     }
 
     /** A snapshot that is gone is answered by another one, as if nothing were there yet. */
-    BroadcastMessage answer(PeerId from, BroadcastMessage.PullChunk pull, long nowNanos) {
-        if (!serves(from, nowNanos)) {
-            return new BroadcastMessage.Later(pull.request());
-        }
+    private BroadcastMessage chunk(BroadcastMessage.PullChunk pull, long nowNanos) {
         BroadcastMessage.Chunk chunk = snapshots.chunk(pull, nowNanos);
         if (chunk != null) {
             return chunk;
@@ -46,12 +102,8 @@ final class PullAnswers {
                 : new BroadcastMessage.Range(pull.request(), log.head(), List.of());
     }
 
-    void onTick(long nowNanos) {
-        snapshots.onTick(nowNanos);
-    }
-
-    int snapshotsKept() {
-        return snapshots.size();
+    private boolean serves(PeerId from, BroadcastMessage.Pull pull, long nowNanos) {
+        return Distance.isNear(pull.have(), log.head()) ? fanoutLoad.takesOneMore(nowNanos) : serves(from, nowNanos);
     }
 
     /** With two nodes there is nobody else to ask. */

@@ -3,13 +3,15 @@ package dev.confab.internal.gossip.broadcast;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Pulls what this log misses from a peer that is ahead: entries, or a snapshot chunk by chunk. One request at a time; an
  * unanswered one is repeated with another peer, where a download that was begun goes on if that peer has the very same
- * snapshot. Who is told to ask another asks one that is ahead, or else anybody. Confined to the node loop.
+ * snapshot. Who is told to ask another asks one that is ahead, or else anybody. On a node that believes only voters,
+ * {@link PullSources} chooses whom to ask, and only their ranges and snapshots come here. Confined to the node loop.
  */
 final class Puller {
 
@@ -21,6 +23,7 @@ final class Puller {
     private final BroadcastOptions options;
     private final PeerHeads heads;
     private final PendingPull slot;
+    private final @Nullable PullSources sources;
     private @Nullable SnapshotDownload download;
     private @Nullable PeerId goingOnWith;
     private long patienceNanos;
@@ -38,6 +41,8 @@ final class Puller {
         this.options = options;
         this.heads = heads;
         this.slot = slot;
+        VoterTrust trust = host.voterTrust();
+        this.sources = trust == null ? null : new PullSources(trust, heads, options);
     }
 
     List<OutgoingBroadcast> pullIfBehind(long nowNanos) {
@@ -56,6 +61,11 @@ final class Puller {
             goingOnWith = null;
             return List.of(ask(peer, nowNanos));
         }
+        if (sources != null) {
+            Optional<PullSources.Source> source = sources.next(entryReceiver.head(), nowNanos);
+            source.ifPresent(chosen -> patienceNanos = chosen.patienceNanos());
+            return source.map(chosen -> List.of(ask(chosen.peer(), nowNanos))).orElse(List.of());
+        }
         Optional<PeerHeads.Claim> ahead = heads.ahead(entryReceiver.head(), nowNanos);
         if (heads.isNobodyAhead()) {
             timeouts = 0; // what was in vain has come by push; the next hole is another matter
@@ -70,6 +80,30 @@ final class Puller {
     /** Whether an answer is awaited, or somebody is to be asked. */
     boolean isBusy() {
         return slot.isTaken() || goingOnWith != null || !heads.isNobodyAhead();
+    }
+
+    /** Notes that this peer is believed. */
+    void onBelieved(PeerId peer) {
+        if (sources != null) {
+            sources.heardVoter(peer);
+        }
+    }
+
+    /** Takes a head that may be invented. One that contradicts the log is no alarm, but a reason to ask a voter, whose answer may be one. */
+    void onUnprovenHead(PeerId from, Head head, boolean mayHaveSignature, long askableNanos) {
+        Head ours = entryReceiver.head();
+        boolean isContradiction = PeerHeads.contradicts(head, ours);
+        boolean isProvable = !isContradiction && head.epoch().equals(ours.epoch());
+        Objects.requireNonNull(sources).heardFollower(from, mayHaveSignature && isProvable);
+        Head next = new Head(ours.epoch(), ours.revision() + 1, ours.chain());
+        heads.heard(from, isContradiction ? next : head, ours, askableNanos);
+    }
+
+    /** A peer that is not believed has answered. If that was not enough, a voter is asked next. */
+    void onFollowerAnswered(PeerId from, long request) {
+        if (slot.isAnswer(from, request)) {
+            slot.free();
+        }
     }
 
     void onRange(PeerId from, BroadcastMessage.Range range, long nowNanos) {
@@ -92,6 +126,13 @@ final class Puller {
         if (!slot.isAnswer(from, later.request())) {
             return;
         }
+        if (sources != null) {
+            sources.onVoterBusy();
+            // Another voter may have another snapshot, and the download would begin again.
+            goingOnWith = download == null ? null : from;
+            slot.failUntil(download == null ? nowNanos : nowNanos + options.retryNanos());
+            return;
+        }
         heads.askedInVain(from);
         Optional<PeerId> other = download == null ? another(nowNanos) : Optional.empty();
         if (other.isPresent()) {
@@ -106,7 +147,7 @@ final class Puller {
     /** No answer will come from that peer. */
     void onRefused(PeerId peer, long nowNanos) {
         if (slot.isAsked(peer)) {
-            slot.failUntil(nowNanos + options.retryNanos());
+            slot.failUntil(sources == null ? nowNanos + options.retryNanos() : nowNanos);
         }
     }
 

@@ -23,6 +23,7 @@ class BroadcastFuzzTest {
     private static final List<BroadcastMessage> GOOD = List.of(
             new Push(new ForwardScope(9, 3), List.of(ENTRY, ENTRY)),
             Push.toNobodyElse(List.of(ENTRY)),
+            new BroadcastMessage.Signed(Push.toNobodyElse(List.of(ENTRY)), new byte[] {4, 5}),
             new BroadcastMessage.News(HEAD),
             new BroadcastMessage.Later(7),
             new BroadcastMessage.Pull(7, HEAD, 1 << 20),

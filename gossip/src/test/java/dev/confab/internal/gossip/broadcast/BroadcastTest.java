@@ -457,6 +457,11 @@ class BroadcastTest implements BroadcastHost, EntryLog {
     }
 
     @Override
+    public boolean isContinuedBy(List<Entry> entries) {
+        throw new AssertionError("this node believes every member");
+    }
+
+    @Override
     public EntrySnapshot snapshot() {
         return new EntrySnapshot(head, SnapshotBytes.of(STATE));
     }

@@ -10,10 +10,14 @@ import dev.confab.internal.gossip.broadcast.Broadcast;
 import dev.confab.internal.gossip.broadcast.BroadcastCodec;
 import dev.confab.internal.gossip.broadcast.BroadcastHost;
 import dev.confab.internal.gossip.broadcast.BroadcastMessage;
+import dev.confab.internal.gossip.broadcast.BroadcastMessage.Signed;
 import dev.confab.internal.gossip.broadcast.BroadcastOptions;
 import dev.confab.internal.gossip.broadcast.BroadcastTree;
 import dev.confab.internal.gossip.broadcast.Entry;
+import dev.confab.internal.gossip.broadcast.Lies;
 import dev.confab.internal.gossip.broadcast.OutgoingBroadcast;
+import dev.confab.internal.gossip.broadcast.Sender;
+import dev.confab.internal.gossip.broadcast.VoterTrust;
 import dev.confab.internal.gossip.wire.HeadCodec;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
@@ -24,12 +28,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Nodes that spread one log, of which {@code node-0} never loses what it has. Every node that has all of it may be the leader
  * and commit the next entry. The true chain of each epoch and revision is written down here. Every message crosses the
- * network as bytes; everything that happens is in the trace.
+ * network as bytes; everything that happens is in the trace. With liars, the first three nodes are the voters, and only those that
+ * believe only voters are held to the truth.
  */
 final class BroadcastSimulation {
 
@@ -38,6 +46,30 @@ final class BroadcastSimulation {
     static final int EARLY_MAX = 6;
     private static final int HEAD_MARK = 0x7f;
     private static final int EVENTS_TOLD = 15;
+    private static final int VOTERS = 3;
+
+    enum Role {
+        /** Believes every member, in a cluster without liars. */
+        TRUSTING,
+        VOTER,
+        FOLLOWER,
+        /** Believes every member, and so passes on what liars invent. */
+        OLD_RELEASE,
+        /** Has a log of its own invention, takes any name, and alters signed messages. */
+        LIAR;
+
+        boolean isProtected() {
+            return this == VOTER || this == FOLLOWER;
+        }
+
+        boolean isTruthful() {
+            return this != OLD_RELEASE && this != LIAR;
+        }
+
+        boolean wantsSignatures() {
+            return isProtected() || this == LIAR;
+        }
+    }
 
     private static final BroadcastOptions OPTIONS = BroadcastOptions.builder()
             .requestTimeout(Duration.ofSeconds(1))
@@ -57,8 +89,16 @@ final class BroadcastSimulation {
     private final Map<Epoch, Map<Long, Chain>> truth = new HashMap<>();
     private Head last = Head.EMPTY;
     private Epoch epoch;
+    private @Nullable Signed lastSigned;
+
+    /** How many signatures that followers passed on were found valid. */
+    int signaturesAccepted;
 
     BroadcastSimulation(long seed) {
+        this(seed, false);
+    }
+
+    BroadcastSimulation(long seed, boolean hasLiars) {
         random = new Random(seed);
         int size = NODES_MIN + random.nextInt(NODES_MAX - NODES_MIN + 1);
         network = new Network(size, calm(), random.nextLong() >> 2, random);
@@ -66,8 +106,20 @@ final class BroadcastSimulation {
                 IntStream.range(0, size).mapToObj(FleetNode::nameOf).toList());
         epoch = new Epoch(1, random.nextLong());
         for (int i = 0; i < size; i++) {
-            nodes.add(new Node(i, new SimulatedLog()));
+            nodes.add(new Node(i, hasLiars ? drawRole(i) : Role.TRUSTING, new SimulatedLog()));
         }
+    }
+
+    private Role drawRole(int number) {
+        int draw = random.nextInt(6);
+        return number < VOTERS ? Role.VOTER : draw == 0 ? Role.LIAR : draw == 1 ? Role.OLD_RELEASE : Role.FOLLOWER;
+    }
+
+    /** Stands for a voter's signature; liars only copy it from messages. */
+    private static byte[] signatureOf(Head head) {
+        WireWriter writer = WireWriter.create();
+        HeadCodec.write(writer, head);
+        return writer.toBytes();
     }
 
     static Conditions calm() {
@@ -75,18 +127,20 @@ final class BroadcastSimulation {
     }
 
     /** A node's life: its log at the start, what it may fall back to in a crash, its protocol. */
-    final class Node implements BroadcastHost {
+    final class Node implements BroadcastHost, VoterTrust {
 
         final int number;
         final PeerId name;
+        final Role role;
         final SimulatedLog log;
         final Broadcast broadcast;
         private SimulatedLog onDisk;
         private Head seen;
         private long nextHeadNanos;
 
-        Node(int number, SimulatedLog log) {
+        Node(int number, Role role, SimulatedLog log) {
             this.number = number;
+            this.role = role;
             this.name = FleetNode.nameOf(number);
             this.log = log;
             this.onDisk = SimulatedLog.copyOf(log);
@@ -107,15 +161,79 @@ final class BroadcastSimulation {
 
         @Override
         public void onClash(PeerId peer, Head theirs, Head ours) {
-            throw new AssertionError(name + ": nobody contradicts here, but " + peer + ": " + theirs + " and " + ours);
+            if (role.isTruthful()) {
+                throw new AssertionError(name + ": a false clash with " + peer + ": " + theirs + " and " + ours);
+            }
         }
 
         @Override
         public void onSnapshotRejected(PeerId peer, Head head, String reason) {
-            throw new AssertionError(name + ": all snapshots are sound here, but " + peer + ": " + reason);
+            if (role.isTruthful()) {
+                throw new AssertionError(name + ": all snapshots are sound here, but " + peer + ": " + reason);
+            }
+        }
+
+        @Override
+        public @Nullable VoterTrust voterTrust() {
+            return role.isProtected() ? this : null;
+        }
+
+        @Override
+        public boolean isVoter() {
+            return role == Role.VOTER;
+        }
+
+        /** The voters, after a liar that poses as one. */
+        @Override
+        public List<PeerId> candidates() {
+            return Stream.concat(
+                            nodes.stream()
+                                    .filter(node -> node.role == Role.LIAR)
+                                    .limit(1),
+                            nodes.stream().filter(node -> node.isVoter() && node != this))
+                    .map(node -> node.name)
+                    .toList();
+        }
+
+        @Override
+        public boolean wantsSignatures(PeerId peer) {
+            return nodes.get(numberOf(peer)).role.wantsSignatures();
+        }
+
+        @Override
+        public void sign(Head head) {
+            assertThat(role).isEqualTo(Role.VOTER);
+            later(() -> broadcast.onSigned(signatureOf(head), network.now()));
+        }
+
+        @Override
+        public void verify(PeerId from, Head head, byte[] signature) {
+            boolean isValid = Arrays.equals(signature, signatureOf(head));
+            signaturesAccepted += isValid ? 1 : 0;
+            later(() -> broadcast.onVerified(isValid, network.now()));
+        }
+
+        private void later(Supplier<List<OutgoingBroadcast>> result) {
+            network.at(network.now() + random.nextInt(80) * Network.MILLI, () -> {
+                if (nodes.get(number) == this) {
+                    send(result.get());
+                    check();
+                }
+            });
+        }
+
+        private void lie() {
+            Node victim = nodes.get(random.nextInt(nodes.size()));
+            send(victim.number, BroadcastCodec.encode(Lies.to(victim.log, lastSigned, random)));
+            if (random.nextInt(20) == 0) {
+                log.restore(Lies.headBeside(victim.log.head(), random));
+            }
         }
 
         void tick() {
+            if (role == Role.LIAR) {
+                lie();
+            }
             send(broadcast.onTick(network.now()));
             if (network.now() - nextHeadNanos >= 0) {
                 nextHeadNanos = network.now() + Network.SECOND;
@@ -126,18 +244,27 @@ final class BroadcastSimulation {
             check();
         }
 
-        void receive(PeerId from, byte[] bytes) {
+        void receive(Node source, byte[] bytes) {
+            boolean isPosing = source.role == Role.LIAR && role.isProtected() && random.nextInt(4) == 0;
+            PeerId from = isPosing ? FleetNode.nameOf(random.nextInt(nodes.size())) : source.name;
+            Sender sender = new Sender(from, source.isVoter() || !role.isProtected(), source.role.wantsSignatures());
             if (bytes[0] == HEAD_MARK) {
                 WireReader reader = WireReader.of(bytes);
                 reader.readByte();
                 Head head = HeadCodec.read(reader);
                 trace.add(network.now(), number, "told " + head + " by " + from);
-                send(broadcast.onHead(from, head, network.now()));
+                send(
+                        role.isProtected()
+                                ? broadcast.onMissing(sender, head, network.now())
+                                : broadcast.onHead(from, head, network.now()));
             } else {
                 BroadcastMessage message = BroadcastCodec.decode(bytes);
                 trace.add(
                         network.now(), number, "at " + log.head() + " got from " + from + " " + words(message, bytes));
-                send(broadcast.onMessage(from, message, network.now()));
+                if (message instanceof Signed signed && source.role.isTruthful()) {
+                    lastSigned = signed;
+                }
+                send(broadcast.onMessage(sender, message, network.now()));
             }
             check();
         }
@@ -159,13 +286,17 @@ final class BroadcastSimulation {
         }
 
         private void check() {
+            if (!role.isTruthful()) {
+                return;
+            }
             Head head = log.head();
             assertThat(head.isBehind(seen))
                     .as("%s went back from %s to %s", name, seen, head)
                     .isFalse();
             seen = head;
-            Chain expected =
-                    head.revision() == 0 ? Chain.EMPTY : truth.get(head.epoch()).get(head.revision());
+            Chain expected = head.revision() == 0
+                    ? Chain.EMPTY
+                    : truth.getOrDefault(head.epoch(), Map.of()).get(head.revision());
             assertThat(head.chain()).as("%s at %s", name, head).isEqualTo(expected);
         }
     }
@@ -182,7 +313,7 @@ final class BroadcastSimulation {
         }
         network.runUntil(network.now() + 50 * Network.MILLI, delivery -> {
             Node node = nodes.get(delivery.to());
-            telling(node, () -> node.receive(nodes.get(delivery.from()).name, (byte[]) delivery.message()));
+            telling(node, () -> node.receive(nodes.get(delivery.from()), (byte[]) delivery.message()));
         });
     }
 
@@ -223,6 +354,7 @@ final class BroadcastSimulation {
     private void commit() {
         List<Node> leaders = nodes.stream()
                 .filter(node -> node.log.head().equals(last) && !network.isPaused(node.number))
+                .filter(node -> node.role == Role.TRUSTING || node.isVoter())
                 .toList();
         if (leaders.isEmpty()) {
             return; // a leader to be has not caught up yet
@@ -265,7 +397,7 @@ final class BroadcastSimulation {
             }
             if (random.nextInt(150) == 0) {
                 boolean isEmptied = random.nextInt(4) == 0;
-                nodes.set(node.number, new Node(node.number, isEmptied ? new SimulatedLog() : node.onDisk));
+                nodes.set(node.number, new Node(node.number, node.role, isEmptied ? new SimulatedLog() : node.onDisk));
                 trace.add(network.now(), node.number, isEmptied ? "starts empty" : "starts anew");
             }
             if (random.nextInt(200) == 0) {

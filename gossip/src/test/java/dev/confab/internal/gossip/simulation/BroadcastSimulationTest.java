@@ -2,7 +2,10 @@ package dev.confab.internal.gossip.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.gossip.wire.PeerId;
+import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -49,6 +52,37 @@ class BroadcastSimulationTest {
         });
     }
 
+    /** Each step checks that such a node has a prefix of the true log and reports no clash. The liars never stop. */
+    @Test
+    void shouldGiveNodesThatBelieveOnlyVotersTheWholeTrueLogAmongLiarsAndOldReleases() {
+        LongAdder signaturesAccepted = new LongAdder();
+        Seeds.each(SEEDS / 20, seed -> {
+            BroadcastSimulation simulation = stormy(new BroadcastSimulation(seed, true), seed, 2);
+
+            simulation.calmDown();
+            for (int i = 0; i < 2 * STEPS_PER_ROUND; i++) {
+                simulation.step(0.3);
+            }
+            for (int i = 0;
+                    i < 4 * ROUNDS_TO_CONVERGE * STEPS_PER_ROUND
+                            && !behind(simulation).isEmpty();
+                    i++) {
+                simulation.step(0);
+            }
+
+            assertThat(behind(simulation)).isEmpty();
+            signaturesAccepted.add(simulation.signaturesAccepted);
+        });
+        assertThat(signaturesAccepted.sum()).isPositive();
+    }
+
+    private static List<PeerId> behind(BroadcastSimulation simulation) {
+        return simulation.nodes.stream()
+                .filter(node -> node.role.isProtected() && !node.log.head().equals(simulation.last()))
+                .map(node -> node.name)
+                .toList();
+    }
+
     @Test
     void shouldRepeatARunToTheBit() {
         String once = stormy(7, 3).trace.digest();
@@ -58,7 +92,10 @@ class BroadcastSimulationTest {
     }
 
     private static BroadcastSimulation stormy(long seed, int phases) {
-        BroadcastSimulation simulation = new BroadcastSimulation(seed);
+        return stormy(new BroadcastSimulation(seed), seed, phases);
+    }
+
+    private static BroadcastSimulation stormy(BroadcastSimulation simulation, long seed, int phases) {
         Random random = new Random(seed);
         for (int phase = 0; phase < phases; phase++) {
             simulation.changeWeather();

@@ -22,7 +22,7 @@ public final class SimulatedLog implements EntryLog {
     private Head head = Head.EMPTY;
     private final List<Entry> entries = new ArrayList<>();
 
-    static SimulatedLog copyOf(SimulatedLog other) {
+    public static SimulatedLog copyOf(SimulatedLog other) {
         SimulatedLog copy = new SimulatedLog();
         copy.head = other.head;
         copy.entries.addAll(other.entries);
@@ -35,7 +35,7 @@ public final class SimulatedLog implements EntryLog {
     }
 
     /** Begins a new epoch at that revision, as a restore does. */
-    void restore(Head newHead) {
+    public void restore(Head newHead) {
         entries.clear();
         head = newHead;
     }
@@ -83,6 +83,12 @@ public final class SimulatedLog implements EntryLog {
         }
         apply(entry);
         return Result.APPLIED;
+    }
+
+    @Override
+    public boolean isContinuedBy(List<Entry> following) {
+        SimulatedLog copy = copyOf(this);
+        return following.stream().allMatch(entry -> copy.offer(entry) == Result.APPLIED);
     }
 
     @Override

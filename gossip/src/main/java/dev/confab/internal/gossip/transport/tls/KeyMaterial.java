@@ -55,6 +55,17 @@ public final class KeyMaterial {
         return chain.get(0);
     }
 
+    /** The node's own certificate, then those of its issuers. */
+    List<X509Certificate> chain() {
+        return chain;
+    }
+
+    /** Returns normally if a peer with that chain could connect to this node now. */
+    void requireTrusted(List<X509Certificate> peer) throws CertificateException {
+        authorities.checkClientTrusted(
+                peer.toArray(X509Certificate[]::new), peer.get(0).getPublicKey().getAlgorithm());
+    }
+
     /** The name of the node's own certificate; see {@link CertificateNames}. */
     public String name() {
         return name;
@@ -97,7 +108,7 @@ public final class KeyMaterial {
     /** Why a peer with the same authorities refuses the certificate; one with others may accept it. The text is as of {@link #fault}. */
     Optional<String> distrust() {
         try {
-            authorities.checkClientTrusted(chain.toArray(X509Certificate[]::new), key.getAlgorithm());
+            requireTrusted(chain);
             return Optional.empty();
         } catch (CertificateException e) {
             return Optional.of(String.valueOf(e.getMessage()));

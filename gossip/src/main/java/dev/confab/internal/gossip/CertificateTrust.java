@@ -1,0 +1,127 @@
+package dev.confab.internal.gossip;
+
+import dev.confab.gossip.wire.Head;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.broadcast.VoterTrust;
+import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.gossip.transport.Hello;
+import dev.confab.internal.gossip.transport.Transport;
+import dev.confab.internal.gossip.transport.tls.VoterSignatures;
+import dev.confab.internal.text.Log;
+import java.security.GeneralSecurityException;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the broadcast what TLS knows about voters. Signs and verifies on the thread {@code confab-<node>-signatures}, which ends after a
+ * second without work. Called on the node loop.
+ */
+final class CertificateTrust implements VoterTrust {
+
+    private static final Log log = Log.of(CertificateTrust.class);
+    private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** One signature to make and one to verify. */
+    private static final int TASKS_MAX = 2;
+
+    /** Receives the results, on the signing thread. */
+    interface Results {
+
+        void onSigned(byte @Nullable [] signature);
+
+        void onVerified(boolean isValid);
+    }
+
+    private final Transport transport;
+    private final MembershipEndpoint membership;
+    private final VoterFinder voterFinder;
+    private final Results results;
+    private final PeerId self;
+    private final VoterSignatures signatures;
+    private final ThreadPoolExecutor thread;
+    private long nextWarningNanos = System.nanoTime();
+
+    /** Takes a transport with TLS and names of voters. */
+    CertificateTrust(Transport transport, MembershipEndpoint membership, VoterFinder voterFinder, Results results) {
+        this.transport = transport;
+        this.membership = membership;
+        this.voterFinder = voterFinder;
+        this.results = results;
+        this.self = membership.self().id();
+        this.signatures = new VoterSignatures(
+                transport.peerAt(transport.advertised()).orElseThrow().cluster(),
+                transport.voters().names(),
+                () -> transport.certificates().orElseThrow().current(),
+                InstantSource.system());
+        this.thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(TASKS_MAX), task -> {
+            Thread daemon = new Thread(task, "confab-" + self + "-signatures");
+            daemon.setDaemon(true);
+            return daemon;
+        });
+        thread.allowCoreThreadTimeOut(true);
+    }
+
+    @Override
+    public boolean isVoter() {
+        return transport.voters().includes(transport.certificate());
+    }
+
+    @Override
+    public List<PeerId> candidates() {
+        return voterFinder.candidates().stream().map(Member::id).toList();
+    }
+
+    @Override
+    public boolean wantsSignatures(PeerId peer) {
+        return membership
+                .addressOf(peer)
+                .flatMap(transport::peerAt)
+                .map(Hello::wantsSignatures)
+                .orElse(false);
+    }
+
+    @Override
+    public void sign(Head head) {
+        thread.execute(() -> {
+            byte[] signature = null;
+            try {
+                signature = signatures.sign(head);
+            } catch (GeneralSecurityException | RuntimeException e) {
+                warn("cannot sign commits with its TLS key", e, "Followers pull them from the voters; replace the key");
+            } finally {
+                results.onSigned(signature);
+            }
+        });
+    }
+
+    @Override
+    public void verify(PeerId from, Head head, byte[] signature) {
+        thread.execute(() -> {
+            boolean isValid = false;
+            try {
+                signatures.verify(head, signature);
+                isValid = true;
+            } catch (GeneralSecurityException | RuntimeException e) { // the JDK's parsers throw several kinds
+                warn(
+                        "refused the signature on commits from " + from,
+                        e,
+                        "It asks a voter instead; check that node, and that all nodes have the same voters and"
+                                + " authorities");
+            } finally {
+                results.onVerified(isValid);
+            }
+        });
+    }
+
+    private void warn(String what, Exception cause, String advice) {
+        long now = System.nanoTime();
+        if (now - nextWarningNanos >= 0) {
+            nextWarningNanos = now + WARNING_INTERVAL_NANOS;
+            log.warn("[{}] {}: {}. {} (logged at most once a minute)", self, what, cause.getMessage(), advice);
+        }
+    }
+}
