@@ -190,13 +190,18 @@ final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results
         send(out, peer -> {
             Optional<Address> said = Optional.of(cause.advertised()).filter(any -> peer.equals(cause.node()));
             return isTakenAtItsWord
-                    ? said.or(() -> membership.addressOf(peer))
-                    : membership.addressOf(peer).or(() -> said);
+                    ? said.or(() -> addressOf(peer))
+                    : addressOf(peer).or(() -> said);
         });
     }
 
+    /** Anybody can gossip a wrong address for a voter, so what the voter itself said counts first. */
+    private Optional<Address> addressOf(PeerId peer) {
+        return gossipMessenger.connected().voter(peer).map(Hello::advertised).or(() -> membership.addressOf(peer));
+    }
+
     private void send(OutgoingBroadcast out) {
-        send(out, membership::addressOf);
+        send(out, this::addressOf);
     }
 
     private void send(OutgoingBroadcast out, Function<PeerId, Optional<Address>> addresses) {
