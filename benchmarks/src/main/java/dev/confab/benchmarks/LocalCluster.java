@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Three voters on loopback in this JVM, each with a directory of its own. */
 final class LocalCluster implements AutoCloseable {
@@ -35,13 +36,15 @@ final class LocalCluster implements AutoCloseable {
     }
 
     static LocalCluster start(Durability durability, HistoryOptions history) {
+        return start(options -> options.durability(durability).history(history));
+    }
+
+    static LocalCluster start(UnaryOperator<ConfabOptions.Builder> tuning) {
         LocalCluster cluster = new LocalCluster();
         List<String> addresses = freeAddresses(VOTERS);
         for (int i = 0; i < VOTERS; i++) {
-            cluster.nodes.add(Confab.start(voter(i, addresses, cluster.home.resolve("node-" + i))
-                    .durability(durability)
-                    .history(history)
-                    .build()));
+            ConfabOptions.Builder options = voter(i, addresses, cluster.home.resolve("node-" + i));
+            cluster.nodes.add(Confab.start(tuning.apply(options).build()));
         }
         cluster.nodes.forEach(node -> node.awaitReady(PATIENCE));
         return cluster;

@@ -77,7 +77,7 @@ final class RealFleet implements Harness {
         into.forEach(node -> node.awaitReady(LocalCluster.PATIENCE));
     }
 
-    private static void awaitPeers(List<Confab> all) throws InterruptedException {
+    static void awaitPeers(List<Confab> all) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         while (!all.stream().allMatch(node -> node.peers().size() == all.size() - 1)) {
             if (System.nanoTime() > end) {

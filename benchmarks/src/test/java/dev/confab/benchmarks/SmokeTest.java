@@ -45,6 +45,11 @@ final class SmokeTest {
     }
 
     @Test
+    void shouldMeasureSignatures() throws Exception {
+        assertThat(new SignedFleet(4).run(TINY)).hasSize(2).allSatisfy(SmokeTest::hasFigures);
+    }
+
+    @Test
     void shouldMeasureReadsOfAHistory() throws Exception {
         assertThat(new HistoryReads().run(TINY)).hasSize(6).allSatisfy(SmokeTest::hasFigures);
     }

@@ -1,0 +1,56 @@
+package dev.confab.benchmarks;
+
+import dev.confab.gossip.transport.Tls;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Certificates that all trust each other, made by the JDK's keytool in a temporary directory. */
+final class SelfSigned implements AutoCloseable {
+
+    private static final String PASSWORD = "benchmark";
+
+    private final Path home = Directories.temporary();
+    private final KeyStore trusted = KeyStore.getInstance("PKCS12");
+
+    SelfSigned() throws GeneralSecurityException, IOException {
+        trusted.load(null, null);
+    }
+
+    /** Makes the certificate of that name, with a key as those options of keytool describe it. */
+    void add(String name, String keyOptions) throws GeneralSecurityException, IOException, InterruptedException {
+        Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
+        List<String> command = new ArrayList<>(List.of(keytool.toString(), "-genkeypair", "-alias", name));
+        command.addAll(List.of("-dname", "CN=" + name, "-keystore", store(name).toString(), "-storepass", PASSWORD));
+        command.addAll(List.of(keyOptions.split(" ", -1)));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        byte[] output = process.getInputStream().readAllBytes();
+        if (process.waitFor() != 0) {
+            throw new IllegalStateException("keytool failed: " + new String(output, StandardCharsets.UTF_8));
+        }
+        KeyStore made = KeyStore.getInstance(store(name).toFile(), PASSWORD.toCharArray());
+        trusted.setCertificateEntry(name, made.getCertificate(name));
+        try (OutputStream out = Files.newOutputStream(store("trusted"))) {
+            trusted.store(out, PASSWORD.toCharArray());
+        }
+    }
+
+    Tls tls(String name) {
+        return Tls.pkcs12(store(name), PASSWORD.toCharArray(), store("trusted"), PASSWORD.toCharArray());
+    }
+
+    private Path store(String name) {
+        return home.resolve(name + ".p12");
+    }
+
+    @Override
+    public void close() {
+        Directories.delete(home);
+    }
+}

@@ -1,0 +1,127 @@
+package dev.confab.benchmarks;
+
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
+import dev.confab.Durability;
+import dev.confab.gossip.transport.ClusterSecret;
+import dev.confab.gossip.transport.Tls;
+import dev.confab.watch.Watch;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+
+/**
+ * What signatures cost: from a put on the leader to the last listener of real nodes with TLS in one JVM, one put at a time. One cluster
+ * believes every member, the others believe only voters. All are alive through the whole run and take turns put by put.
+ */
+final class SignedFleet implements Harness {
+
+    private static final String EC = "-keyalg EC -groupname secp256r1";
+    private static final int JOINING_TOGETHER = 10;
+
+    private final int size;
+
+    SignedFleet(int size) {
+        this.size = size;
+    }
+
+    @Override
+    public List<Row> run(Scale scale) throws Exception {
+        try (SelfSigned certificates = new SelfSigned()) {
+            certificates.add("follower", EC);
+            certificates.add("ec", EC);
+            certificates.add("rsa", "-keyalg RSA -keysize 2048");
+            Tls follower = certificates.tls("follower");
+            try (Cluster unsigned = new Cluster(certificates.tls("ec"), follower);
+                    Cluster ec = new Cluster(certificates.tls("ec").voters("ec"), follower.voters("ec"));
+                    Cluster rsa = new Cluster(certificates.tls("rsa").voters("rsa"), follower.voters("rsa"))) {
+                measure(List.of(unsigned, ec, rsa), scale);
+                return List.of(row("EC P-256", ec, unsigned), row("RSA 2048", rsa, unsigned));
+            }
+        }
+    }
+
+    private void measure(List<Cluster> clusters, Scale scale) throws InterruptedException {
+        for (Cluster cluster : clusters) {
+            cluster.grow(size);
+        }
+        for (int run = 0; run <= scale.runs(); run++) {
+            long endNanos = System.nanoTime() + 3 * scale.span().toNanos();
+            while (System.nanoTime() - endNanos < 0) {
+                for (Cluster cluster : clusters) {
+                    cluster.put();
+                }
+            }
+            for (Cluster cluster : clusters) {
+                cluster.last.endRun(run > 0);
+            }
+        }
+    }
+
+    private Row row(String key, Cluster signed, Cluster unsigned) {
+        double ratio =
+                signed.last.millis(50).median() / unsigned.last.millis(50).median();
+        return new Row(
+                String.format(Locale.ROOT, "%d nodes with TLS, put to the last listener, signed with %s", size, key),
+                signed.last.summary() + ", ratio " + Spread.text(ratio, "%.2f"),
+                "without signatures " + unsigned.last.summary());
+    }
+
+    /** Three voters and their followers. Probes go by datagrams, or each node would connect to every other. */
+    private static final class Cluster implements AutoCloseable {
+
+        private final ClusterSecret secret =
+                ClusterSecret.of(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
+        private final LocalCluster voters;
+        private final Tls followerTls;
+        private final List<Confab> followers = new ArrayList<>();
+        private final Flights flights = new Flights();
+        private final Latencies last = new Latencies();
+        private long number;
+
+        Cluster(Tls voterTls, Tls followerTls) {
+            this.voters = LocalCluster.start(options ->
+                    options.durability(Durability.PROCESS).tls(voterTls).secret(secret));
+            this.followerTls = followerTls;
+        }
+
+        void grow(int size) throws InterruptedException {
+            List<Confab> all = new ArrayList<>(voters.nodes());
+            List<String> seeds =
+                    all.stream().map(node -> node.status().address()).toList();
+            while (all.size() < size) {
+                ConfabOptions.Builder options =
+                        ConfabOptions.builder().cluster("bench").node("guest-" + all.size());
+                Confab follower = Confab.start(
+                        options.seeds(seeds).tls(followerTls).secret(secret).build());
+                followers.add(follower);
+                all.add(follower);
+                if (all.size() % JOINING_TOGETHER == 0) {
+                    all.forEach(node -> node.awaitReady(LocalCluster.PATIENCE));
+                }
+            }
+            RealFleet.awaitPeers(all);
+            for (Confab node : all) {
+                node.awaitReady(LocalCluster.PATIENCE)
+                        .map(LocalCluster.NAMESPACE)
+                        .listen(Watch.namespace(), event -> flights.told(event, last));
+            }
+        }
+
+        void put() throws InterruptedException {
+            String value = Data.value(number++);
+            Flights.Flight flight = flights.begin(value, voters.nodes().size() + followers.size());
+            voters.leader().map(LocalCluster.NAMESPACE).put("key", value).join();
+            flight.all().countDown();
+            flights.requireAllArrived();
+        }
+
+        @Override
+        public void close() {
+            followers.forEach(Confab::close);
+            voters.close();
+        }
+    }
+}
