@@ -2,6 +2,8 @@ package dev.confab.internal.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.access.Grant;
+import dev.confab.access.Right;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.history.AuditChange;
 import dev.confab.history.AuditEntry;
@@ -11,6 +13,8 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.Request;
+import dev.confab.internal.state.access.Grants;
+import dev.confab.internal.state.access.MissingRight;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
@@ -49,6 +53,31 @@ class RejectedRequestsTest {
         assertThat(rejectedRequests.between(6, 7)).hasSize(1);
         assertThat(rejectedRequests.between(7, 8)).isEmpty();
         assertThat(rejectedRequests.between(0, 6)).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheProvenEndOfALongAuthor() {
+        Request any = put(1);
+        Cause cause = new Cause("a".repeat(1_000) + " (via cert:orders)", "node", "");
+
+        rejectedRequests.add(TIME, new Request(any.id(), any.epoch(), 0, cause, any.command()), conflict(7));
+
+        assertThat(rejectedRequests.between(0, 7).get(0).author())
+                .hasSizeLessThan(256)
+                .endsWith("… (via cert:orders)");
+    }
+
+    @Test
+    void shouldNameADeniedGrantAsWhatItIs() {
+        Request any = put(1);
+        Command grant = Grants.grant(new Grant("user:bob", "prod", Right.ADMIN));
+        Decision denied = new MissingRight("user:bob", "prod", Right.ADMIN).toDecision(7);
+
+        rejectedRequests.add(TIME, new Request(any.id(), any.epoch(), 0, any.cause(), grant), denied);
+
+        AuditEntry entry = rejectedRequests.between(0, 7).get(0);
+        assertThat(entry.changes().get(0).what()).isEqualTo("grant");
+        assertThat(entry.refusal().orElseThrow()).startsWith("user:bob needs ADMIN on prod");
     }
 
     @Test

@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.access.Denial;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.wire.MalformedException;
+import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
+import dev.confab.internal.state.Limits;
 import dev.confab.internal.state.Request;
+import dev.confab.internal.state.Rules;
+import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.state.access.MissingRight;
 import dev.confab.model.Outcome;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -47,6 +54,20 @@ abstract class LedgerContract {
             assertThat(answer.decision()).isEqualTo(new Decision.Decided(new Outcome.Committed(1, true)));
             assertThat(answer.commit().revision()).isEqualTo(1);
         });
+    }
+
+    @Test
+    void shouldDenyAPeerTheLeadersCommandAndCountIt() {
+        Command found = new Command.Found(new UUID(1, 2), LedgerFixtures.EPOCH, Limits.DEFAULT, Rules.GRANTS);
+        ledger.propose(LedgerFixtures.batch(LedgerFixtures.request(listener.head(), found)))
+                .join();
+        Request upgrade = LedgerFixtures.request(listener.head(), new Command.UpgradeRules(99));
+
+        List<Answer> answers = ledger.propose(Caller.ofCertificate("orders", false), LedgerFixtures.batch(upgrade))
+                .join();
+
+        assertThat(MissingRight.in(answers.get(0).decision())).isPresent();
+        assertThat(ledger.denials()).extracting(Denial::principal).containsExactly("cert:orders");
     }
 
     @Test

@@ -1,0 +1,287 @@
+package dev.confab.internal.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.confab.access.AccessMode;
+import dev.confab.access.Denial;
+import dev.confab.access.Grant;
+import dev.confab.access.Right;
+import dev.confab.gossip.wire.Epoch;
+import dev.confab.gossip.wire.Head;
+import dev.confab.internal.gossip.wire.MalformedException;
+import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.state.BatchItem;
+import dev.confab.internal.state.Client;
+import dev.confab.internal.state.Command;
+import dev.confab.internal.state.Decision;
+import dev.confab.internal.state.Limits;
+import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.Request;
+import dev.confab.internal.state.Rules;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.state.access.Grants;
+import dev.confab.internal.state.access.MissingRight;
+import dev.confab.internal.state.codec.CallerCodec;
+import dev.confab.internal.state.codec.RequestCodec;
+import dev.confab.internal.state.rollout.InterruptedRollouts;
+import dev.confab.internal.state.rollout.RolloutAction;
+import dev.confab.internal.state.rollout.RolloutPlan;
+import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.internal.write.BatchFactory;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.Step;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A gate, a proposer and a state machine, whose log is applied when the test says so. */
+final class ProposalGateTest {
+
+    private static final Caller PEER = Caller.ofCertificate("orders", false);
+
+    private final RecordingListener listener = new RecordingListener();
+    private final Queue<Runnable> unapplied = new ArrayDeque<>();
+    private final List<byte[]> log = new ArrayList<>();
+    private final ReplicatedStateMachine stateMachine = new ReplicatedStateMachine("a", new Host(), listener);
+    private final Proposer proposer =
+            new Proposer(1, Clock.systemUTC(), () -> 0, this::append, () -> {}, TimeoutScale.NONE);
+    private final ProposalGate gate = new ProposalGate(stateMachine, proposer, Clock.systemUTC());
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 3})
+    void shouldKeepALeadersCommandOfAPeerOutOfALogWithoutStamps(int rules) {
+        if (rules > 0) {
+            found(rules);
+        }
+        int entries = log.size();
+        List<Command> commands = List.of(
+                new Command.UpgradeRules(99),
+                LedgerFixtures.founding(),
+                new Command.Recover(Client.founded().machine.state(), new Epoch(9, 9)),
+                new Command.Tick(),
+                new Command.Compact(1, new TreeMap<>()),
+                new Command.ControlRollout("r1", RolloutAction.PROMOTE, 1, ""));
+
+        for (Command command : commands) {
+            assertThat(MissingRight.in(send(PEER, command))).isPresent();
+            assertThat(MissingRight.in(decide(PEER, firstPart(request(command), 1_000))))
+                    .isPresent();
+            assertThat(decide(PEER, firstPart(request(command), 5))).isInstanceOf(Decision.Refused.class);
+        }
+
+        assertThat(log).hasSize(entries);
+        assertThat(stateMachine.denials().list()).isNotEmpty().allMatch(Denial::isEnforced);
+    }
+
+    @Test
+    void shouldRefuseGrantsAndPlantedSchedulesBeforeTheUpgradeAndHaveTheRestSentAgain() {
+        found(3);
+        Request write = put();
+        Request grant = request(Grants.grant(new Grant("cert:orders", "*", Right.ADMIN)));
+        Operation planted = new Operation.Put(SystemNamespaces.SCHEDULED, "1", "text");
+        Request schedule = request(new Command.Update(List.of(), List.of(planted), false));
+
+        List<Answer> answers = gate.propose(
+                        Caller.ofCertificate("config", true), LedgerFixtures.batch(write, grant, schedule))
+                .join();
+
+        assertThat(answers.get(0).decision()).isInstanceOf(Decision.PartsMissing.class);
+        assertThat(((Decision.Invalid) answers.get(1).decision()).toFailure()).hasMessageContaining("upgradeRules()");
+        assertThat(MissingRight.in(answers.get(2).decision())).isPresent();
+        assertThat(decide(PEER, firstPart(write, 1_000))).isInstanceOf(Decision.PartStored.class);
+        assertThat(decide(PEER, LedgerFixtures.batch(write))).isInstanceOf(Decision.Decided.class);
+        assertThat(log).allSatisfy(entry -> assertThat(entry[0]).isEqualTo((byte) 1));
+    }
+
+    @Test
+    void shouldHaveWhatRacedTheUpgradeSentAgain() {
+        found(3);
+        byte[] write = LedgerFixtures.batch(put());
+        CompletableFuture<?> upgrade = gate.propose(Caller.LEADER, batch(new Command.UpgradeRules(Rules.GRANTS)));
+        CompletableFuture<List<Answer>> unstamped = gate.propose(PEER, write);
+        // Proposed while the unstamped one still waits, so the two must not share an entry.
+        CompletableFuture<List<Answer>> stamped = upgrade.thenCompose(done -> gate.propose(PEER, write));
+
+        applyAll();
+
+        assertThat(unstamped.join().get(0).decision()).isInstanceOf(Decision.PartsMissing.class);
+        assertThat(stamped.join().get(0).commit()).isNotNull();
+    }
+
+    @Test
+    void shouldKeepEachCallerWithItsItemsInAMergedEntry() {
+        enforce("cert:orders");
+        List<CompletableFuture<List<Answer>>> answers = Stream.of(PEER, Caller.ANONYMOUS, PEER, Caller.ANONYMOUS)
+                .map(caller -> gate.propose(caller, LedgerFixtures.batch(put(), put())))
+                .toList();
+
+        applyAll();
+
+        assertThat(Batch.decode(log.get(log.size() - 1)).items()).hasSize(6);
+        assertThat(answers)
+                .extracting(each -> each.join().stream()
+                        .filter(answer -> answer.commit() != null)
+                        .count())
+                .containsExactly(2L, 0L, 2L, 0L);
+        assertThat(stateMachine.denials().list()).singleElement().satisfies(denial -> {
+            assertThat(denial.count()).isEqualTo(4);
+            assertThat(denial.isEnforced()).isTrue();
+        });
+    }
+
+    @Test
+    void shouldCountStampsAsBytesOfAnEntryButNotAsItems() {
+        found(Rules.GRANTS);
+        Caller large = Caller.ofToken("user:" + "a".repeat(Caller.BYTES_MAX - 10), List.of());
+        Request[] most = Stream.generate(() -> request(new Command.Sync()))
+                .limit(Ledger.BATCH_ITEMS_MAX)
+                .toArray(Request[]::new);
+        List<CompletableFuture<List<Answer>>> answers = new ArrayList<>();
+        IntStream.range(0, 200).forEach(i -> answers.add(gate.propose(large, LedgerFixtures.batch(put()))));
+        answers.add(gate.propose(large, LedgerFixtures.batch(most)));
+
+        applyAll();
+
+        assertThat(answers.stream().flatMap(each -> each.join().stream()))
+                .hasSize(200 + Ledger.BATCH_ITEMS_MAX)
+                .allMatch(answer -> answer.decision() instanceof Decision.Decided);
+        assertThat(log).allSatisfy(entry -> assertThat(entry.length).isLessThan(Ledger.BATCH_BYTES_MAX + 64));
+    }
+
+    @Test
+    void shouldStampOnlyGroupsWithAGrantAndRefuseACallerThatIsStillTooLarge() {
+        List<String> groups =
+                IntStream.range(0, 200).mapToObj(i -> "group:team-" + i).toList();
+        Caller alice = Caller.ofToken("user:alice", groups);
+        enforce("group:team-7");
+        byte[] first = LedgerFixtures.batch(put());
+        assertThat(decide(alice, first)).isInstanceOf(Decision.Decided.class);
+        assertThat(Batch.decode(log.get(log.size() - 1)).callers())
+                .containsExactly(Caller.ofToken("user:alice", List.of("group:team-7")));
+
+        groups.forEach(group -> send(Caller.LEADER, Grants.grant(new Grant(group, "test", Right.WRITE))));
+
+        assertThat(decide(alice, first)).as("a retry").isInstanceOf(Decision.Decided.class);
+        assertThat(((Decision.Invalid) decide(alice, LedgerFixtures.batch(put()))).toFailure())
+                .hasMessageContaining("user:alice must be at most 1000 bytes");
+    }
+
+    @Test
+    void shouldTakeNoStampFromAPeer() {
+        found(Rules.GRANTS);
+        byte[] stamp = CallerCodec.encode(Caller.LEADER);
+        byte[] upgrade = batch(new Command.UpgradeRules(99));
+        byte[] appended = WireWriter.create()
+                .writeRaw(LedgerFixtures.batch(put()))
+                .writeRaw(stamp)
+                .writeRaw(upgrade)
+                .toBytes();
+
+        CompletableFuture<List<Answer>> answers = gate.propose(PEER, appended);
+        applyAll();
+
+        assertThatThrownBy(answers::join).hasCauseInstanceOf(MalformedException.class);
+        assertThat(MissingRight.in(decide(PEER, upgrade))).isPresent();
+        assertThat(listener.state().settings().version()).isEqualTo(Rules.GRANTS);
+    }
+
+    @Test
+    void shouldStampTheLeadersCommandsThatFollowARecoveryInItsEntry() {
+        Client lost = Client.foundedWithRules(Rules.GRANTS);
+        RolloutPlan plan = new RolloutPlan(Audience.nodes(), List.of(Step.nodes(1)), Duration.ofMinutes(5));
+        lost.send(
+                new Command.StartRollout(plan, LedgerFixtures.putting("a", "1").operations(), false));
+        State kept = lost.machine.state();
+        Epoch next = new Epoch(2, 2);
+        Command abort = InterruptedRollouts.in(kept).commands().get(0);
+        Head recovered = new Head(next, kept.revision() + 1, kept.head().chain());
+        WireWriter batch = WireWriter.create().writeCount(2);
+        for (Request each :
+                List.of(request(new Command.Recover(kept, next)), LedgerFixtures.request(recovered, abort))) {
+            RequestCodec.writePart(batch, BatchFactory.part(each, RequestCodec.encode(each), 0, 1));
+        }
+
+        decide(Caller.LEADER, batch.toBytes());
+
+        assertThat(Rollouts.ended(stateMachine.state())).hasSize(1);
+    }
+
+    private void found(int rules) {
+        send(Caller.LEADER, new Command.Found(new UUID(1, 2), LedgerFixtures.EPOCH, Limits.DEFAULT, rules));
+    }
+
+    private void enforce(String writer) {
+        found(Rules.GRANTS);
+        send(Caller.LEADER, Grants.grant(new Grant(writer, "test", Right.WRITE)));
+        send(Caller.LEADER, Grants.setMode(AccessMode.ENFORCING));
+    }
+
+    private Request put() {
+        return request(LedgerFixtures.putting("key", "value"));
+    }
+
+    private Request request(Command command) {
+        return LedgerFixtures.request(stateMachine.head(), command);
+    }
+
+    private byte[] batch(Command command) {
+        return LedgerFixtures.batch(request(command));
+    }
+
+    private static byte[] firstPart(Request request, int bytesMax) {
+        byte[] encoded = RequestCodec.encode(request);
+        byte[] chunk = Arrays.copyOf(encoded, Math.min(encoded.length, bytesMax));
+        WireWriter batch = WireWriter.create().writeCount(1);
+        RequestCodec.writePart(batch, new BatchItem.Part(request.id(), 0, 2, chunk, Rules.FIRST));
+        return batch.toBytes();
+    }
+
+    private Decision send(Caller caller, Command command) {
+        return decide(caller, batch(command));
+    }
+
+    private Decision decide(Caller caller, byte[] items) {
+        CompletableFuture<List<Answer>> answers = gate.propose(caller, items);
+        applyAll();
+        return answers.getNow(List.of()).get(0).decision();
+    }
+
+    private CompletableFuture<Void> append(byte[] entry) {
+        log.add(entry);
+        return CompletableFuture.runAsync(() -> stateMachine.apply(entry), unapplied::add);
+    }
+
+    private void applyAll() {
+        while (!unapplied.isEmpty()) {
+            unapplied.remove().run();
+        }
+    }
+
+    private final class Host implements ReplicatedStateMachine.Host {
+
+        @Override
+        public void onApplied(Batch batch, List<Answer> answers) {
+            proposer.applied(batch, answers);
+        }
+
+        @Override
+        public void onPoisoned() {
+            proposer.failAll("poisoned");
+        }
+    }
+}
