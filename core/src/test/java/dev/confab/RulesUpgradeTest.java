@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.confab.internal.node.Node;
+import dev.confab.internal.node.LeaderCommands;
 import dev.confab.internal.state.Command;
 import dev.confab.model.Limit;
 import dev.confab.model.LimitExceededException;
 import dev.confab.testing.TestCluster;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -41,21 +40,14 @@ final class RulesUpgradeTest {
     }
 
     @Test
-    void shouldReadAndFollowAndSayWhatToDoWhenTheRulesAreNewerThanThisRelease() {
+    void shouldReadAndFollowAndSayWhatToDoWhenTheRulesAreNewerThanThisRelease() throws ReflectiveOperationException {
         cluster.node(0).map(SHOP).put("a", "1").join();
-        ConfabOptions later = ConfabOptions.builder()
-                .cluster("test")
-                .node("later")
-                .seeds(cluster.addresses())
-                .build();
-        try (Node node = Node.start(later.node())) {
-            node.awaitReady(TestCluster.PATIENCE);
 
-            node.write("later", "", new Command.UpgradeRules(5), Duration.ofSeconds(5));
+        // A leader that does not know these rules stops before it answers.
+        var unused = LeaderCommands.propose(cluster.node(cluster.leader()), new Command.UpgradeRules(5));
 
-            await().atMost(TestCluster.PATIENCE)
-                    .untilAsserted(() -> assertThat(cluster.nodes()).allSatisfy(RulesUpgradeTest::assertOutdated));
-        }
+        await().atMost(TestCluster.PATIENCE)
+                .untilAsserted(() -> assertThat(cluster.nodes()).allSatisfy(RulesUpgradeTest::assertOutdated));
 
         cluster.stop(0);
         Confab again = cluster.start(0).awaitReady(TestCluster.PATIENCE);
