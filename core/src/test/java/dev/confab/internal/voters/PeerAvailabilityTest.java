@@ -8,8 +8,10 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.membership.NodeMetadata;
+import dev.confab.internal.gossip.transport.ConnectedPeers;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.PeerIdentity;
+import dev.confab.internal.gossip.transport.VoterNames;
 import dev.confab.internal.gossip.wire.SupportedRules;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
@@ -138,6 +140,26 @@ final class PeerAvailabilityTest {
         peerProgress.keepOnly(List.of());
 
         assertThat(peerProgress.disks()).isEmpty();
+    }
+
+    @Test
+    void shouldGoByVotersConnectionsAndNotByGossipIfOnlyVotersAreBelieved() {
+        ConnectedPeers connected = new ConnectedPeers(VoterNames.of(List.of("config")));
+        PeerAvailability proven = new PeerAvailability(() -> members, PeerId.of("a"), peerProgress, () -> 1, connected);
+        members("b", MemberState.LEFT);
+        connected.onOpened(hello("b", 'b').provenAs("config"));
+        for (Hello forged : List.of(hello("b", 'x'), hello("c", 'c'), hello("d", 'd'))) {
+            connected.onOpened(forged.provenAs("orders"));
+            peerProgress.met(forged);
+        }
+        members("c", MemberState.ALIVE);
+        members("d", MemberState.ALIVE);
+        proven.onTick(VOTERS, 0);
+
+        assertThat(proven.others(VOTERS, 4_000_000_000L))
+                .containsExactly(
+                        new PeerAvailability.Sight(id("b"), Duration.ZERO, false, ""),
+                        new PeerAvailability.Sight(id("c"), Duration.ofSeconds(4), false, ""));
     }
 
     private Duration absence(String name, long nowNanos) {

@@ -9,8 +9,10 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.PeerIdentity;
+import dev.confab.internal.gossip.transport.VoterNames;
 import dev.confab.internal.gossip.wire.SupportedRules;
 import dev.confab.internal.raft.VoterId;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +29,20 @@ final class PeerProgressTest {
         peerProgress.heard(hello(1), head(5));
 
         assertThat(peerProgress.heads()).isEqualTo(Map.of(PEER, head(30)));
+    }
+
+    @Test
+    void shouldNotCountWhatAMemberSaysUnderAVotersName() {
+        peerProgress.believeOnly(VoterNames.of(List.of("config")));
+        Hello forged = hello(Long.MAX_VALUE, 'x', SupportedRules.FIRST).provenAs("orders");
+
+        peerProgress.heard(forged, head(99));
+        peerProgress.heard(hello(1, 'a', new SupportedRules(2, "0.2.0")).provenAs("config"), head(30));
+        peerProgress.met(forged);
+
+        assertThat(peerProgress.believedHeads()).isEqualTo(Map.of(PEER, head(30)));
+        assertThat(peerProgress.commonRules(List.of(PEER))).isEqualTo(2);
+        assertThat(peerProgress.hasHeard(VoterId.of(forged))).isFalse();
     }
 
     @Test
