@@ -5,6 +5,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.transport.ConnectionState;
+import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.TransportException;
 import dev.confab.internal.gossip.wire.MalformedException;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -51,6 +53,14 @@ public final class Survey implements Steppable {
     private final Set<Address> opened = new HashSet<>();
     private long lastRequestNanos;
 
+    /** Takes the answers to a question, on the loop. */
+    @FunctionalInterface
+    public interface AnswerHandler {
+
+        /** The certificate is that of the connection on which the answer came; empty without TLS. The node's name proves nothing. */
+        void onAnswer(PeerId node, String certificate, byte[] answer);
+    }
+
     public Survey(PeerId self, Transport transport, Executor loop, LongSupplier nanoTime) {
         this.self = self;
         this.transport = transport;
@@ -77,10 +87,16 @@ public final class Survey implements Steppable {
      */
     public CompletableFuture<Set<PeerId>> ask(
             Collection<MemberView> nodes, String subject, byte[] question, BiConsumer<PeerId, byte[]> onAnswer) {
+        return ask(nodes, subject, question, (node, certificate, answer) -> onAnswer.accept(node, answer));
+    }
+
+    /** As {@link #ask(Collection, String, byte[], BiConsumer)}, for an asker to which it matters who answers. */
+    public CompletableFuture<Set<PeerId>> ask(
+            Collection<MemberView> nodes, String subject, byte[] question, AnswerHandler handler) {
         if (nodes.isEmpty()) {
             return CompletableFuture.completedFuture(Set.of());
         }
-        Round round = new Round(nodes, subject, question, onAnswer);
+        Round round = new Round(nodes, subject, question, handler);
         sending.add(round);
         return round.done;
     }
@@ -108,16 +124,16 @@ public final class Survey implements Steppable {
         private final Queue<MemberView> unasked;
         private final String subject;
         private final byte[] question;
-        private final BiConsumer<PeerId, byte[]> onAnswer;
+        private final AnswerHandler handler;
         private final Set<PeerId> outdated = new HashSet<>();
         private final CompletableFuture<Set<PeerId>> done = new CompletableFuture<>();
         private int unanswered;
 
-        Round(Collection<MemberView> nodes, String subject, byte[] question, BiConsumer<PeerId, byte[]> onAnswer) {
+        Round(Collection<MemberView> nodes, String subject, byte[] question, AnswerHandler handler) {
             this.unasked = new ArrayDeque<>(nodes);
             this.subject = subject;
             this.question = question;
-            this.onAnswer = onAnswer;
+            this.handler = handler;
             this.unanswered = nodes.size();
         }
 
@@ -140,16 +156,33 @@ public final class Survey implements Steppable {
                     .writeString(node.id().name())
                     .writeRaw(question)
                     .toBytes();
-            transport
-                    .request(node.address(), subject, payload, ANSWER_MAX)
-                    .whenComplete((answer, failure) -> loop.execute(() -> answered(node.id(), answer, failure)));
+            request(node, payload, true);
         }
 
-        private void answered(PeerId node, byte @Nullable [] answer, @Nullable Throwable failure) {
+        /**
+         * An answer completes on the transport's thread, so no reconnect comes between it and the lookup of the peer. But if it is quicker
+         * than this method, the lookup runs here, and a peer that has changed meanwhile is asked once more.
+         */
+        private void request(Member node, byte[] payload, boolean mayRepeat) {
+            Thread asker = Thread.currentThread();
+            Optional<Hello> before = transport.peerAt(node.address());
+            transport.request(node.address(), subject, payload, ANSWER_MAX).whenComplete((answer, failure) -> {
+                Optional<Hello> peer = transport.peerAt(node.address());
+                boolean isProven = !Thread.currentThread().equals(asker) || peer.equals(before);
+                String certificate = peer.map(Hello::certificate).orElse("");
+                if (answer != null && !isProven && mayRepeat) {
+                    request(node, payload, false);
+                } else {
+                    loop.execute(() -> answered(node.id(), certificate, isProven ? answer : null, failure));
+                }
+            });
+        }
+
+        private void answered(PeerId node, String certificate, byte @Nullable [] answer, @Nullable Throwable failure) {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             try {
                 if (answer != null) {
-                    onAnswer.accept(node, answer);
+                    handler.onAnswer(node, certificate, answer);
                 } else if (cause instanceof TransportException e && e.kind() == TransportException.Kind.NO_HANDLER) {
                     outdated.add(node);
                 }

@@ -10,16 +10,21 @@ import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.transport.ConnectionState;
+import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.RequestHandler;
 import dev.confab.internal.gossip.transport.TransportException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -111,6 +116,52 @@ final class SurveySimulationTest {
 
         assertThat(ask(2)).containsExactly(PeerId.of("node-2"));
         assertThat(answered).isEmpty();
+    }
+
+    @Test
+    void shouldNotCreditAnAnswerToThePeerOfALaterConnection() {
+        Reconnecting transport = new Reconnecting();
+        Queue<Runnable> loop = new ConcurrentLinkedQueue<>();
+        Survey survey = new Survey(PeerId.of("asker"), transport, loop::add, network::now);
+        List<String> answers = new ArrayList<>();
+        List<MemberView> nodes =
+                List.of(new MemberView(new Member(PeerId.of("n"), new Address("host", 1), 1), null, 0));
+
+        CompletableFuture<Set<PeerId>> done = survey.ask(
+                nodes,
+                "question",
+                new byte[0],
+                (node, certificate, answer) -> answers.add(certificate + " " + answer[0]));
+        survey.onTick();
+        CompletableFuture.runAsync(() -> transport.second.complete(new byte[] {2}))
+                .join();
+        transport.certificate = "third";
+        loop.forEach(Runnable::run);
+
+        assertThat(done).isDone();
+        assertThat(answers).containsExactly("second 2");
+    }
+
+    /** The first peer answers, and is replaced, before the request returns. The second answers when the test says so. */
+    private static final class Reconnecting extends SimulatedTransport {
+        private final CompletableFuture<byte[]> second = new CompletableFuture<>();
+        private String certificate = "first";
+
+        Reconnecting() {
+            super(null, null);
+        }
+
+        @Override
+        public CompletableFuture<byte[]> request(Address to, String subject, byte[] payload, Duration deadline) {
+            boolean isFirst = certificate.equals("first");
+            certificate = "second";
+            return isFirst ? CompletableFuture.completedFuture(new byte[] {1}) : second;
+        }
+
+        @Override
+        public Optional<Hello> peerAt(Address to) {
+            return Optional.of(new Hello("test", PeerId.of("n"), to, 1).provenAs(certificate));
+        }
     }
 
     private Set<PeerId> ask(int nodes) {
