@@ -1,15 +1,10 @@
 package dev.confab.internal.rollout;
 
 import dev.confab.internal.gossip.Steppable;
-import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.replica.CandidateFaults;
 import dev.confab.internal.replica.CandidateOverlay;
-import dev.confab.internal.state.Namespace;
-import dev.confab.internal.state.State;
-import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.internal.state.rollout.RolloutRecord;
-import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.internal.text.Log;
 import java.util.List;
 import java.util.Map;
@@ -37,12 +32,12 @@ final class CandidateTrials implements CandidateFaults {
     /** Writes of this node wait for the candidates, so a disk or check that hangs must not hold these back. */
     private static final long PREPARE_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
-    private final Member self;
+    private final OwnRollouts own;
     private final Host host;
     private final TrialsFile file;
     private final HealthChecks checks;
     private final Map<String, Trial> trials = new ConcurrentHashMap<>();
-    private @Nullable Namespace seenRollouts;
+    private @Nullable List<RolloutRecord> seenRollouts;
     private CompletableFuture<Void> saved = CompletableFuture.completedFuture(null);
     private CompletableFuture<Void> taken = CompletableFuture.completedFuture(null);
     private long takeDeadlineNanos;
@@ -57,8 +52,8 @@ final class CandidateTrials implements CandidateFaults {
      */
     record Host(CandidateOverlay overlay, LongPredicate hasTold, BooleanSupplier isStarted, Executor disk) {}
 
-    CandidateTrials(Member self, Host host, TrialsFile file, HealthChecks checks) {
-        this.self = self;
+    CandidateTrials(OwnRollouts own, Host host, TrialsFile file, HealthChecks checks) {
+        this.own = own;
         this.host = host;
         this.file = file;
         this.checks = checks;
@@ -76,13 +71,11 @@ final class CandidateTrials implements CandidateFaults {
     }
 
     private void follow(Executor disk, long nowNanos) {
-        State state = host.overlay().state();
-        Namespace rollouts = state.namespace(SystemNamespaces.ROLLOUTS);
-        if (rollouts != seenRollouts) {
+        List<RolloutRecord> rollouts = own.in(host.overlay().state());
+        if (!rollouts.equals(seenRollouts)) {
             seenRollouts = rollouts;
-            Map<String, RolloutRecord> included = Rollouts.open(state).stream()
-                    .filter(rollout -> NodeAudience.includes(rollout, self))
-                    .collect(Collectors.toMap(RolloutRecord::id, rollout -> rollout));
+            Map<String, RolloutRecord> included =
+                    rollouts.stream().collect(Collectors.toMap(RolloutRecord::id, rollout -> rollout));
             List.copyOf(trials.keySet()).stream()
                     .filter(id -> !included.containsKey(id))
                     .forEach(this::end);
@@ -109,7 +102,7 @@ final class CandidateTrials implements CandidateFaults {
         trials.put(id, trial);
         nextStepNanos = nowNanos;
         if (trial.phase() == Trial.Phase.GIVEN_UP) {
-            log.warn("[{}] {}", self.id(), givenUp(id, trial));
+            log.warn("[{}] {}", own.node(), givenUp(id, trial));
         } else if (taken.isDone()) {
             taken = new CompletableFuture<>();
             takeDeadlineNanos = nowNanos + PREPARE_NANOS_MAX;
@@ -125,7 +118,7 @@ final class CandidateTrials implements CandidateFaults {
 
     private void takeIfWaiting(String id, Trial trial, long nowNanos) {
         if (trial.phase() == Trial.Phase.WAITING) {
-            log.info("[{}] takes the candidates of rollout {}", self.id(), id);
+            log.info("[{}] takes the candidates of rollout {}", own.node(), id);
             trial.take(host.overlay().state().revision(), nowNanos);
             host.overlay().take(id);
         }
@@ -161,7 +154,7 @@ final class CandidateTrials implements CandidateFaults {
         }
         trial.step(host.hasTold(), host.isStarted().getAsBoolean(), checks, nowNanos);
         if (!trial.isShown()) {
-            log.warn("[{}] {}", self.id(), givenUp(id, trial));
+            log.warn("[{}] {}", own.node(), givenUp(id, trial));
             host.overlay().giveUp(id);
         }
     }

@@ -28,6 +28,7 @@ final class Fleet {
     private final Map<String, NodeRun> lastNewNameByApplication = new HashMap<>();
     private final Departures departures;
     private RolloutRecord rollout;
+    private RolloutAccess access = RolloutAccess.OFF;
     private boolean isFirstRound = true;
     private boolean isLeading;
     private long nowNanos;
@@ -38,11 +39,14 @@ final class Fleet {
         this.departures = new Departures(rollout.plan().observation());
     }
 
-    void onRound(RolloutRecord latest, Round round) {
+    void onRound(RolloutRecord latest, Round round, RolloutAccess latestAccess) {
         rollout = latest;
+        access = latestAccess;
         nowNanos = round.nowNanos();
         isLeading = round.ledTerm() > 0;
         runs.keySet().removeIf(node -> !isInAudience(round.nodes().get(node)));
+        runs.values().forEach(this::checkAccess);
+        departures.suspects().removeIf(suspect -> !access.permits(suspect.certificate));
         round.nodes().values().stream()
                 .filter(this::isInAudience)
                 .forEach(node -> update(node, round.left().contains(node.id())));
@@ -72,9 +76,11 @@ final class Fleet {
         boolean isPast = node.state() == MemberState.DEAD || (isFirstRound && node.state() == MemberState.LEFT);
         NodeRun run = new NodeRun(node, !isFirstRound, nowNanos);
         NodeRun last = runs.put(node.id(), run);
-        if (last != null) {
+        run.hasNewName = last == null;
+        if (last != null && last.isPermitted) {
             run.everRead.or(last.everRead);
             run.crashes = last.crashes;
+            run.certificate = last.certificate; // the candidates may end this run before it is asked
         }
         run.hasEnded = isPast;
         if (!isPast && NodeAudience.includes(rollout, node)) {
@@ -82,21 +88,32 @@ final class Fleet {
         }
         if (isFirstRound) {
             run.wellSinceNanos -= Trial.PROBATION_NANOS_MAX; // it took the candidates before this voter started
-        } else if (!isPast) {
+        }
+        checkAccess(run);
+        return run;
+    }
+
+    /** A node joins the rollout when it is first permitted to. */
+    private void checkAccess(NodeRun run) {
+        boolean wasPermitted = run.isPermitted;
+        run.isPermitted = access.permits(run.certificate);
+        if (wasPermitted || !run.isPermitted || run.hasEnded) {
+            return;
+        }
+        noteChangeOf(run);
+        if (run.isNewcomer) {
             departures.onJoined(run);
-            noteChangeOf(run);
-            if (last == null) {
+            if (run.hasNewName) {
                 lastNewNameByApplication.put(run.application, run);
             }
         }
-        return run;
     }
 
     /** A node can take the candidates and end between two rounds. */
     private void follow(NodeRun run, Member node) {
         run.member = node;
         if (run.isIncluded != NodeAudience.includes(rollout, node)) {
-            changedNanos = nowNanos;
+            changedNanos = run.isPermitted ? nowNanos : changedNanos;
             if (run.isIncluded) {
                 run.isIncluded = false;
             } else {
@@ -119,7 +136,7 @@ final class Fleet {
         run.hasEnded = true;
         run.endedNanos = nowNanos;
         noteChangeOf(run);
-        if (!rollout.isForRequests()) {
+        if (run.isPermitted && !rollout.isForRequests()) {
             departures.onLeft(run);
         }
     }
@@ -130,13 +147,27 @@ final class Fleet {
         }
     }
 
+    /** Takes note of who the nodes are, and nothing else. */
+    void identify(Reports reports) {
+        running().forEach(run -> {
+            run.certificate = reports.certificates().getOrDefault(run.id(), run.certificate);
+            run.isUnaffected |= reports.outdated().contains(run.id());
+            checkAccess(run);
+        });
+    }
+
+    /** Whether that node counts only after it has proven its certificate. */
+    boolean isUnidentified(PeerId node) {
+        NodeRun run = runs.get(node);
+        return run != null && !run.hasEnded && !run.isPermitted && run.certificate == null && !run.isUnaffected;
+    }
+
     void onReports(Reports reports, Readers readers) {
+        identify(reports);
         for (NodeRun run : living().toList()) {
             NodeReport report = reports.byNode().get(run.id());
             if (report != null) {
                 onReport(runOf(run, report), report, readers.readBy(run.id(), reports));
-            } else if (reports.outdated().contains(run.id())) {
-                run.isUnaffected = true;
             }
         }
     }
@@ -166,8 +197,18 @@ final class Fleet {
         changedNanos = nowNanos;
     }
 
-    Stream<NodeRun> living() {
+    private Stream<NodeRun> running() {
         return runs.values().stream().filter(run -> !run.hasEnded);
+    }
+
+    /** The running nodes that take part. */
+    Stream<NodeRun> living() {
+        return running().filter(run -> run.isPermitted);
+    }
+
+    /** The running nodes that lack READ, or have not proven that they have it. */
+    Stream<NodeRun> leftOut() {
+        return running().filter(run -> !run.isPermitted);
     }
 
     /** The nodes that have the candidates, those that died with them included. */

@@ -13,10 +13,12 @@ import dev.confab.rollout.Step;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Makes a {@link Forecast} by running the leader's {@link StepPlanner} over all steps. Not thread-safe. */
@@ -25,14 +27,16 @@ final class Forecaster {
     private final RolloutPlan plan;
     private final boolean isPaused;
     private final RolloutKeys keys;
+    private final RolloutAccess access;
     private final RolloutRecord rollout;
     private final List<String> steps = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
-    Forecaster(Command.StartRollout start, RolloutKeys keys) {
+    Forecaster(Command.StartRollout start, RolloutKeys keys, RolloutAccess access) {
         this.plan = start.plan();
         this.isPaused = start.isPaused();
         this.keys = keys;
+        this.access = access;
         this.rollout = new RolloutRecord(
                 NodeReport.PREVIEW,
                 0,
@@ -43,9 +47,43 @@ final class Forecaster {
                 new RolloutProgress(RolloutPhase.RUNNING, 0, 1, Admission.NOBODY, ""));
     }
 
-    Forecast forecast(List<Member> nodes, Reports reports, VoterRisk voters) {
-        String end = rollout.isForRequests() ? forRequests(reports) : forNodes(nodes, reports, voters);
+    Forecast forecast(List<Member> nodes, Reports answers, VoterRisk voters) {
+        String end = end(nodes, answers, voters);
         return new Forecast(steps, warnings, end);
+    }
+
+    private String end(List<Member> nodes, Reports answers, VoterRisk voters) {
+        Map<PeerId, String> certificates = new HashMap<>(answers.certificates());
+        certificates
+                .keySet()
+                .retainAll(nodes.stream()
+                        .filter(node -> NodeAudience.matches(plan.audience(), node))
+                        .map(Member::id)
+                        .collect(Collectors.toSet()));
+        if (!certificates.isEmpty() && certificates.values().stream().noneMatch(access::permits)) {
+            return stall(
+                    rollout.isForRequests() ? "at step 1" : "before the first step",
+                    access.nobodyHasRead(plan.audience(), certificates.values()));
+        }
+        warnOfMissingGrants(certificates, answers);
+        Reports reports = answers.permittedBy(access);
+        return rollout.isForRequests() ? forRequests(reports) : forNodes(nodes, reports, voters);
+    }
+
+    /** Once grants are enforced it is normal that other tenants are left out, so then only nodes that read the keys are named. */
+    private void warnOfMissingGrants(Map<PeerId, String> certificates, Reports answers) {
+        Map<PeerId, String> leftOut = new TreeMap<>(certificates);
+        leftOut.values().removeIf(certificate -> !access.lacksRead(certificate));
+        leftOut.keySet()
+                .removeIf(node -> access.isEnforced()
+                        && answers.keyUse(node, rollout.id()).read().isEmpty());
+        if (!leftOut.isEmpty()) {
+            warnings.add((access.isEnforced()
+                            ? "nodes that read the keys are left out for lack of READ: "
+                            : "once grants are enforced, nodes without READ are left out: ")
+                    + Wording.list(leftOut.keySet().stream().map(PeerId::name).toList()) + "; "
+                    + access.advice(leftOut.values()));
+        }
     }
 
     /** Release 0.2.0 reports no reader, so none is missed if such a node is there. */
@@ -59,7 +97,8 @@ final class Forecaster {
                 ? promotion(", if requests read it at each step")
                 : stall(
                         "at step 1",
-                        "no node has a setting on " + keys.describe(keys.all()) + ", so no request gets it");
+                        "no node" + (access.isEnforced() ? " with READ" : "") + " has a setting on "
+                                + keys.describe(keys.all()) + ", so no request gets it");
     }
 
     private String forNodes(List<Member> nodes, Reports reports, VoterRisk voters) {
@@ -67,7 +106,7 @@ final class Forecaster {
         readers.learn(nodes, reports);
         Fleet fleet = new Fleet(rollout);
         Map<PeerId, Member> byId = nodes.stream().collect(Collectors.toMap(Member::id, node -> node));
-        fleet.onRound(rollout, new Round(0, 0, byId, Set.of(), 0));
+        fleet.onRound(rollout, new Round(0, 0, byId, Set.of(), 0), access);
         fleet.onReports(reports, readers);
         long audience =
                 fleet.living().filter(run -> reports.hasAnswered(run.id())).count();

@@ -48,12 +48,13 @@ public final class NodeAudience {
     }
 
     /** Why that node is not included, for people. */
-    static String whyNot(RolloutRecord rollout, Member node) {
+    static String whyNot(RolloutRecord rollout, Member node, RolloutAccess access) {
         if (!matches(rollout.plan().audience(), node)) {
             return node.nodeMetadata().isApplication()
                     ? "it is not among the " + rollout.plan().audience()
                     : "it is a command";
         }
-        return "no step has included it yet; readers come first, voters come last, and only a minority of them";
+        return "no step has included it yet; readers come first, voters come last, and only a minority of them"
+                + (access.isEnforced() ? "; it needs " + access.right() : "");
     }
 }

@@ -41,6 +41,7 @@ public final class NodeRollouts implements Steppable {
     private final LongSupplier nanoTime;
     private final long start;
     private final HealthChecks checks;
+    private final OwnRollouts own;
     private final CandidateTrials trials;
     private final RolloutStatuses statuses;
     private final List<EndWait> endWaits = new ArrayList<>(); // confined to the node loop
@@ -60,8 +61,10 @@ public final class NodeRollouts implements Steppable {
         this.nanoTime = nanoTime;
         this.start = context.gossip().self().incarnation();
         this.checks = new HealthChecks(threads.listeners());
+        this.own = new OwnRollouts(
+                context.gossip().self(), context.transport()::certificate, context.callers()::ofCertificate);
         this.trials = new CandidateTrials(
-                context.gossip().self(),
+                own,
                 new CandidateTrials.Host(
                         reads.readableState(),
                         reads::hasTold,
@@ -69,7 +72,7 @@ public final class NodeRollouts implements Steppable {
                         task -> threads.disk().run(task, Duration.ZERO)),
                 new TrialsFile(directory == null ? null : directory.path()),
                 checks);
-        this.statuses = new RolloutStatuses(context.replica(), context.gossip(), trials);
+        this.statuses = new RolloutStatuses(context.replica(), context.gossip(), trials, own);
         reads.settings().reportTo(trials);
         reads.watches().reportTo(trials);
         trials.start(nanoTime.getAsLong());
@@ -126,28 +129,32 @@ public final class NodeRollouts implements Steppable {
 
     /** Asks the nodes that are to have the candidates of that rollout. On the loop. */
     public CompletableFuture<Evidence> evidence(String id) {
-        List<MemberView> nodes =
-                statuses.included(RolloutStatuses.require(context.replica().state(), id));
+        State state = context.replica().state();
+        RolloutRecord rollout = RolloutStatuses.require(state, id);
+        List<MemberView> nodes = statuses.included(rollout);
         return Reports.ask(survey, nodes)
-                .thenApply(reports -> reports.evidence(
-                        id, nodes.stream().map(node -> node.member().id()).toList()));
+                .thenApply(reports -> reports.permittedBy(own.access(state, rollout))
+                        .evidence(
+                                id,
+                                nodes.stream().map(node -> node.member().id()).toList()));
     }
 
     /** Asks all nodes what a rollout would mean for them. On the loop. */
     public CompletableFuture<Forecast> forecast(Command.StartRollout start) {
         State stable = reads.stableState();
         RolloutKeys keys = RolloutKeys.ofPreview(stable, start);
+        RolloutAccess access = new RolloutAccess(stable, keys.byNamespace().keySet(), context.callers()::ofCertificate);
         List<MemberView> nodes = List.copyOf(context.gossip().members().values());
         return Reports.askAbout(keys, survey, context.gossip().applications())
                 .thenApplyAsync(
-                        reports -> new Forecaster(start, keys)
+                        reports -> new Forecaster(start, keys, access)
                                 .forecast(
                                         nodes.stream().map(MemberView::member).toList(),
                                         reports,
                                         VoterRisk.reported(
                                                 stable,
                                                 nodes,
-                                                reports,
+                                                reports.permittedBy(access),
                                                 context.route().leader())),
                         context.threads().checks());
     }

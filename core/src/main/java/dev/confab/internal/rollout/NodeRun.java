@@ -37,6 +37,16 @@ final class NodeRun {
     @Nullable
     Long start;
 
+    /** The certificate that answered last under its name; null before the first answer. */
+    @Nullable
+    String certificate;
+
+    /** The grants let it take part. Otherwise nothing that it says or does counts. */
+    boolean isPermitted;
+
+    /** No earlier run had its name. */
+    boolean hasNewName;
+
     boolean isIncluded;
 
     /** The candidates cannot reach its application. */
@@ -78,7 +88,7 @@ final class NodeRun {
 
     /** Whether it has the candidates, or had them when it ended. */
     boolean isHolder() {
-        return isIncluded && !isUnaffected;
+        return isIncluded && isPermitted && !isUnaffected;
     }
 
     boolean mayHaveStartedWithCandidates() {

@@ -5,7 +5,9 @@ import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +27,7 @@ final class Readers {
     private final RolloutKeys keys;
     private final BitSet read = new BitSet();
     private final BitSet reachedOnOlderNodes = new BitSet();
+    private final Set<String> sources = new HashSet<>(); // the certificates whose reports it has taken
     private boolean isAnyChecked;
 
     Readers(RolloutRecord rollout, RolloutKeys keys) {
@@ -33,6 +36,11 @@ final class Readers {
     }
 
     void learn(Collection<Member> nodes, Reports reports) {
+        reports.certificates().forEach((node, certificate) -> {
+            if (reports.hasAnswered(node)) {
+                sources.add(certificate);
+            }
+        });
         for (Member node : nodes) {
             KeyUse use = reports.keyUse(node.id(), rollout.id());
             read.or(use.read());
@@ -42,6 +50,11 @@ final class Readers {
             isAnyChecked |= reports.hasCheck(node.id())
                     && NodeAudience.matches(rollout.plan().audience(), node);
         }
+    }
+
+    /** Whether it remembers the word of a node that may no longer take part. */
+    boolean isStale(RolloutAccess access) {
+        return !sources.stream().allMatch(access::permits);
     }
 
     /** Returns the keys for which that node counts as a reader, in a new set. */

@@ -20,9 +20,10 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The answers to one round of questions. Immutable.
  *
+ * @param certificates of the connections on which the answers came; empty texts without TLS
  * @param outdated nodes whose release has no rollouts: they keep the stable values
  */
-record Reports(Map<PeerId, NodeReport> byNode, Set<PeerId> outdated) {
+record Reports(Map<PeerId, NodeReport> byNode, Map<PeerId, String> certificates, Set<PeerId> outdated) {
 
     /** Asks those nodes. On the node loop, where the future completes. */
     static CompletableFuture<Reports> ask(Survey survey, Collection<MemberView> nodes) {
@@ -36,12 +37,27 @@ record Reports(Map<PeerId, NodeReport> byNode, Set<PeerId> outdated) {
 
     private static CompletableFuture<Reports> ask(Survey survey, Collection<MemberView> nodes, byte[] question) {
         Map<PeerId, NodeReport> byNode = new HashMap<>();
-        return survey.ask(
-                        nodes,
-                        NodeReport.SUBJECT,
-                        question,
-                        (node, answer) -> byNode.put(node, NodeReport.decode(answer)))
-                .thenApply(outdated -> new Reports(byNode, outdated));
+        Map<PeerId, String> certificates = new HashMap<>();
+        return survey.ask(nodes, NodeReport.SUBJECT, question, (node, certificate, answer) -> {
+                    byNode.put(node, NodeReport.decode(answer));
+                    certificates.put(node, certificate);
+                })
+                .thenApply(outdated -> new Reports(byNode, certificates, outdated));
+    }
+
+    /** Returns these without the reports of nodes that may not take part. Their certificates stay. */
+    Reports permittedBy(RolloutAccess access) {
+        if (!access.isEnforced()) {
+            return this;
+        }
+        Map<PeerId, NodeReport> permitted = new HashMap<>(byNode);
+        permitted.keySet().removeIf(node -> !access.permits(certificates.get(node)));
+        return new Reports(permitted, certificates, outdated);
+    }
+
+    /** Whether {@link #permittedBy} dropped its report. */
+    boolean isLeftOut(PeerId node) {
+        return certificates.containsKey(node) && !hasAnswered(node);
     }
 
     boolean hasAnswered(PeerId node) {
@@ -83,7 +99,7 @@ record Reports(Map<PeerId, NodeReport> byNode, Set<PeerId> outdated) {
                 unwell.put(node.name(), finding.fault());
             } else if (finding.wellNanos() >= 0) {
                 well.put(node.name(), Duration.ofNanos(finding.wellNanos()).truncatedTo(ChronoUnit.MILLIS));
-            } else {
+            } else if (!isLeftOut(node)) {
                 (hasAnswered(node) ? pending : silent).add(node.name());
             }
         }

@@ -40,6 +40,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -92,6 +93,8 @@ public final class RolloutDriver implements Steppable {
             beginRound(term);
             if (term > 0) {
                 ask(own, term);
+            } else {
+                identify();
             }
         }
     }
@@ -130,19 +133,32 @@ public final class RolloutDriver implements Steppable {
         State state = context.replica().state();
         List<RolloutRecord> open = Rollouts.open(state);
         judges.keySet().retainAll(open.stream().map(RolloutRecord::id).toList());
+        Round next = new Round(term, state.settings().version(), nodes, leftSinceRound, now);
         open.forEach(rollout -> judges.computeIfAbsent(
                         rollout.id(), id -> new RolloutJudge(rollout, RolloutKeys.of(state, rollout)))
-                .beginRound(rollout, new Round(term, state.settings().version(), nodes, leftSinceRound, now)));
+                .beginRound(
+                        rollout,
+                        next,
+                        new RolloutAccess(state, rollout.namespaces(), context.callers()::ofCertificate)));
         leftSinceRound.clear();
+    }
+
+    private CompletableFuture<Reports> askThose(BiPredicate<RolloutJudge, Member> isNeeded) {
+        List<MemberView> asked = members().stream()
+                .filter(node -> judges.values().stream().anyMatch(judge -> isNeeded.test(judge, node.member())))
+                .toList();
+        nextRoundNanos = nanoTime.getAsLong() + Math.max(ROUND_NANOS, asked.size() * NANOS_PER_NODE);
+        return Reports.ask(survey, asked);
+    }
+
+    private void identify() {
+        round = askThose(RolloutJudge::isUnidentified)
+                .thenAccept(reports -> judges.values().forEach(judge -> judge.identify(reports)));
     }
 
     private void ask(Ledger own, long term) {
         VoterRisk risk = risk(own);
-        List<MemberView> asked = members().stream()
-                .filter(node -> judges.values().stream().anyMatch(each -> each.needsReportOf(node.member(), risk)))
-                .toList();
-        nextRoundNanos = nanoTime.getAsLong() + Math.max(ROUND_NANOS, asked.size() * NANOS_PER_NODE);
-        round = Reports.ask(survey, asked)
+        round = askThose((judge, node) -> judge.needsReportOf(node, risk))
                 .thenCompose(reports -> decide(own, term, reports, risk))
                 .whenComplete((done, failure) -> {
                     if (failure != null) {

@@ -38,6 +38,7 @@ final class RolloutJudge {
     private Readers readers;
     private RolloutRecord rollout;
     private Round round = new Round(-1, 0, Map.of(), Set.of(), 0);
+    private RolloutAccess access = RolloutAccess.OFF;
     private boolean needsOtherHolders;
     private long sinceNanos;
 
@@ -49,7 +50,7 @@ final class RolloutJudge {
     }
 
     /** Takes note of who has the candidates. The observation begins again with each step, each term, and after a pause. */
-    void beginRound(RolloutRecord latest, Round next) {
+    void beginRound(RolloutRecord latest, Round next, RolloutAccess latestAccess) {
         boolean isNextStep = latest.progress().step() != rollout.progress().step();
         boolean beginsAgain = isNextStep
                 || latest.progress().latestStep() != rollout.progress().latestStep()
@@ -57,13 +58,16 @@ final class RolloutJudge {
                 || next.ledTerm() != round.ledTerm();
         if (isRunning(latest) && !isRunning(rollout)) {
             readers = new Readers(latest, keys); // whoever resumes it goes on without the readers that are gone
+        } else if (readers.isStale(latestAccess)) {
+            readers = new Readers(latest, keys);
         }
+        access = latestAccess;
         rollout = latest;
         round = next;
         if (isNextStep) {
             fleet.departures().onNextStep();
         }
-        fleet.onRound(latest, next);
+        fleet.onRound(latest, next, access);
         if (beginsAgain) {
             sinceNanos = next.nowNanos();
             fleet.observeAgain();
@@ -84,14 +88,27 @@ final class RolloutJudge {
 
     /** Whether the next round has to ask that node. All are asked only to choose nodes, at the end of a step, and if a voter is gone. */
     boolean needsReportOf(Member node, VoterRisk voters) {
-        return fleet.includes(node.id()) || (asksAll(voters) && !node.state().isGone());
+        return fleet.includes(node.id())
+                || isUnidentified(node)
+                || (asksAll(voters) && !node.state().isGone());
+    }
+
+    /** Whether every voter has to ask that node, so that as the next leader it knows whose death counts. */
+    boolean isUnidentified(Member node) {
+        return fleet.isUnidentified(node.id());
+    }
+
+    /** Takes the answers on a voter that does not lead. */
+    void identify(Reports reports) {
+        fleet.identify(reports);
     }
 
     private boolean asksAll(VoterRisk voters) {
         return needsOtherHolders || isObserved() || !voters.gone().isEmpty();
     }
 
-    Optional<Command> decide(Reports reports, VoterRisk voters) {
+    Optional<Command> decide(Reports answers, VoterRisk voters) {
+        Reports reports = answers.permittedBy(access);
         readers.learn(round.nodes().values(), reports);
         fleet.onReports(reports, readers);
         Optional<String> fault = fault(reports);
@@ -154,11 +171,10 @@ final class RolloutJudge {
         if (!voters.gone().isEmpty()) {
             return pauseAfter(evidenceNanosMax(), "none of the " + audience + " can take it while a voter is gone");
         }
-        return pauseAfter(
-                PATIENCE_NANOS,
-                fleet.living().findAny().isPresent()
-                        ? "none of the " + audience + " can take it: the leader and a majority of the voters never do"
-                        : "there are no " + audience);
+        String why = fleet.living().findAny().isPresent()
+                ? "none of the " + audience + " can take it: the leader and a majority of the voters never do"
+                : "there are no " + audience;
+        return pauseAfter(PATIENCE_NANOS, withMissingGrant(why));
     }
 
     private Optional<Command> conclude(Reports reports) {
@@ -168,8 +184,21 @@ final class RolloutJudge {
         StepEvidence evidence = new StepEvidence(rollout, fleet, readers, reports);
         Optional<String> gap = evidence.gap(keys, sinceNanos);
         return gap.isPresent()
-                ? pauseAfter(evidenceNanosMax(), "too little evidence: " + gap.get())
+                ? pauseAfter(evidenceNanosMax(), withMissingGrant("too little evidence: " + gap.get()))
                 : control(RolloutAction.ADVANCE, evidence.note(keys));
+    }
+
+    /** If there is no holder, and nodes were left out, the reason for a pause names the grant that they lack. */
+    private String withMissingGrant(String why) {
+        List<String> denied = fleet.leftOut()
+                .flatMap(run -> Stream.ofNullable(run.certificate))
+                .toList();
+        if (denied.isEmpty() || !fleet.holders().isEmpty()) {
+            return why;
+        }
+        return fleet.living().findAny().isEmpty()
+                ? access.nobodyHasRead(rollout.plan().audience(), denied)
+                : why + "; other nodes lack READ: " + access.advice(denied);
     }
 
     private long evidenceNanosMax() {

@@ -25,14 +25,18 @@ import java.util.stream.Stream;
 /** Describes rollouts by what this node knows; asks nobody. Thread-safe. */
 public final class RolloutStatuses {
 
+    private static final String NOT_HERE = "this node does not have it: ";
+
     private final Replica replica;
     private final Gossip gossip;
     private final CandidateTrials trials;
+    private final OwnRollouts own;
 
-    RolloutStatuses(Replica replica, Gossip gossip, CandidateTrials trials) {
+    RolloutStatuses(Replica replica, Gossip gossip, CandidateTrials trials, OwnRollouts own) {
         this.replica = replica;
         this.gossip = gossip;
         this.trials = trials;
+        this.own = own;
     }
 
     /** At most so many: the open ones, then the ended ones, each with the latest change first. */
@@ -94,12 +98,18 @@ public final class RolloutStatuses {
             return new KnownRollout(rollout, changes, List.of(), others, false, "");
         }
         rollout.namespaces().forEach(name -> changes.put(name, changes(state, name, rollout.id())));
+        RolloutAccess access = own.access(state, rollout);
         gossip.applications().stream()
                 .map(MemberView::member)
                 .filter(node -> !NodeAudience.includes(rollout, node))
-                .forEach(node -> others.put(node.id().name(), NodeAudience.whyNot(rollout, node)));
+                .forEach(node -> others.put(node.id().name(), NodeAudience.whyNot(rollout, node, access)));
+        if (access.isEnforced()) {
+            own.missingGrant(state, rollout)
+                    .ifPresent(why -> others.put(own.node().name(), why));
+        }
         List<String> nodes = included(rollout).stream()
                 .map(node -> node.member().id().name())
+                .filter(name -> !others.containsKey(name))
                 .sorted()
                 .toList();
         return new KnownRollout(
@@ -108,7 +118,7 @@ public final class RolloutStatuses {
                 nodes,
                 others,
                 trials.find(rollout.id()).filter(Trial::isShown).isPresent(),
-                localState(rollout));
+                localState(state, rollout));
     }
 
     private static Comparison changes(State state, String namespace, String id) {
@@ -121,10 +131,16 @@ public final class RolloutStatuses {
         return Comparison.of(namespace + "@" + state.revision(), before, namespace + " (rollout " + id + ")", after);
     }
 
-    private String localState(RolloutRecord rollout) {
+    private String localState(State state, RolloutRecord rollout) {
+        return own.missingGrant(state, rollout)
+                .map(why -> own.isPermitted(state, rollout) ? trialState(rollout) + "; " + why : NOT_HERE + why)
+                .orElseGet(() -> trialState(rollout));
+    }
+
+    private String trialState(RolloutRecord rollout) {
         Trial trial = trials.find(rollout.id()).orElse(null);
         if (!NodeAudience.includes(rollout, gossip.self())) {
-            return "this node does not have it: " + NodeAudience.whyNot(rollout, gossip.self());
+            return NOT_HERE + NodeAudience.whyNot(rollout, gossip.self(), RolloutAccess.OFF);
         } else if (trial == null || trial.phase() == Trial.Phase.WAITING) {
             return "this node is about to take it";
         } else if (!trial.isShown()) {

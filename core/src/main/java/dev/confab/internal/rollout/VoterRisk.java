@@ -32,7 +32,8 @@ record VoterRisk(
         Set<PeerId> voting = nodes.stream()
                 .filter(node -> !node.member().state().isGone())
                 .filter(node -> switch (reports.role(node.member().id())) {
-                    case UNKNOWN -> node.isVoter();
+                    case UNKNOWN ->
+                        node.isVoter() && !reports.isLeftOut(node.member().id());
                     case FOLLOWER -> false;
                     case VOTER, LEADER -> true;
                 })

@@ -3,6 +3,9 @@ package dev.confab.internal.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.access.AccessMode;
+import dev.confab.access.Grant;
+import dev.confab.access.Right;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.membership.Member;
@@ -10,6 +13,8 @@ import dev.confab.internal.replica.Layers;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.state.rollout.Admission;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.Rollouts;
@@ -19,14 +24,18 @@ import dev.confab.rollout.Audience;
 import dev.confab.settings.Setting;
 import dev.confab.settings.Subject;
 import dev.confab.settings.ValueType;
+import dev.confab.testing.LogCapture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that has to look after itself: no leader aborts here. Virtual time. */
 final class CandidateTrialsTest {
@@ -339,6 +348,45 @@ final class CandidateTrialsTest {
         assertThat(checks.baseline(now).stillFailing()).contains("early");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldHaveCandidatesOnlyWithReadWhileGrantsAreEnforced(boolean isForRequests) {
+        audience = isForRequests ? Audience.requests() : Audience.nodes();
+        create(new Operation.Put("other", "a", "1"));
+        node.send(Grants.grant(new Grant("cert:orders", "app2", Right.ADMIN)));
+        node.send(Grants.setMode(AccessMode.ENFORCING));
+        trials.start(now);
+        assertThat(hasCandidate()).isFalse();
+
+        assertThat(hasCandidateAfter(Grants.grant(new Grant("cert:orders", "other", Right.READ))))
+                .isTrue();
+        trials.report("r2", "a listener threw");
+        assertThat(hasCandidateAfter(Grants.revoke("cert:orders", "other"))).isFalse();
+        assertThat(trials.faults()).isEmpty();
+        assertThat(hasCandidateAfter(Grants.setMode(AccessMode.OBSERVING))).isTrue();
+        assertThat(hasCandidateAfter(Grants.setMode(AccessMode.ENFORCING))).isFalse();
+    }
+
+    @Test
+    void shouldWarnOnceOfAMissingGrantWhileGrantsAreObserved() {
+        create();
+        try (LogCapture log = new LogCapture()) {
+            hasCandidateAfter(Grants.setMode(AccessMode.OBSERVING));
+            hasCandidateAfter(Command.ControlRollout.byHand("r2", RolloutAction.PAUSE));
+
+            assertThat(log.lines())
+                    .singleElement()
+                    .asString()
+                    .contains("rollout r2", "grant READ on app to cert:orders");
+        }
+    }
+
+    private boolean hasCandidateAfter(Command command) {
+        node.send(command);
+        run(2);
+        return hasCandidate();
+    }
+
     /** Whether the leader counts this node in a rollout for requests, although it has no setting now. */
     private boolean isAffected() {
         return !finding().keys().reached().isEmpty();
@@ -355,13 +403,19 @@ final class CandidateTrialsTest {
     }
 
     /** A new process on the same directory, with an open rollout. */
-    private void create() {
+    private void create(Operation... more) {
         node = new SteppedNode();
-        node.send(SteppedNode.start(audience, List.of(new Operation.Put("app", "a", "1"))));
+        node.send(SteppedNode.start(
+                audience,
+                Stream.concat(Stream.of(new Operation.Put("app", "a", "1")), Stream.of(more))
+                        .toList()));
         node.send(new Command.AdmitNodes("r2", 2, new Admission(0, List.of(SteppedNode.NAME.name()), List.of(), 1)));
         checks = new HealthChecks(checkThreads);
         trials = new CandidateTrials(
-                new Member(SteppedNode.NAME, new Address("n", 1), 1),
+                new OwnRollouts(
+                        new Member(SteppedNode.NAME, new Address("n", 1), 1),
+                        () -> "orders",
+                        name -> Caller.ofCertificate(name, false)),
                 new CandidateTrials.Host(node.overlay, revision -> hasTold, () -> isStarted, disk),
                 new TrialsFile(directory),
                 checks);

@@ -2,8 +2,10 @@ package dev.confab.internal.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.access.AccessMode;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.rollout.SimulatedPod.Effect;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.RolloutPhase;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -65,6 +68,26 @@ final class FleetSimulationTest {
                         .startsWith("aborted, step " + scenario.stepOfSecondFailedStart));
     }
 
+    /** While grants are enforced, members without READ change nothing: the rollout runs as without them, second by second. */
+    @Test
+    void shouldRunTheSameWithMembersThatLackRead() {
+        seeds().limit(Integer.getInteger("simulation.seeds", 24)).forEach(seed -> {
+            Effect effect = Effect.values()[seed % Effect.values().length];
+            Scenario alone = new Scenario(seed, effect, Rules.GRANTS).enforce().run();
+            Scenario disturbed = new Scenario(seed, effect, Rules.GRANTS)
+                    .enforce()
+                    .withStrangers()
+                    .run();
+
+            assertThat(disturbed.trace).as("%s", disturbed).isEqualTo(alone.trace);
+            if (effect == Effect.NONE && !alone.isAmbiguous()) {
+                assertThat(alone.phase()).as("%s", alone).isEqualTo(RolloutPhase.PROMOTED);
+            } else if (effect != Effect.NONE && effect != Effect.FAILED_START) {
+                assertThat(alone.cluster.summary()).as("%s", alone).startsWith("aborted, step 1");
+            }
+        });
+    }
+
     private static IntStream seeds() {
         Integer one = Integer.getInteger("simulation.seed");
         return one != null ? IntStream.of(one) : IntStream.rangeClosed(1, Integer.getInteger("simulation.seeds", 100));
@@ -78,18 +101,24 @@ final class FleetSimulationTest {
         private final List<SimulatedDeployment> applications = new ArrayList<>();
         private final SimulatedDeployment orders;
         private final SimulatedDeployment voters;
+        private final List<String> trace = new ArrayList<>();
+        private @Nullable SimulatedStrangers strangers;
         private int stepOfSecondFailedStart;
         private int largestFleet;
         private int seconds;
 
         Scenario(int seed, Effect effect) {
+            this(seed, effect, 3);
+        }
+
+        Scenario(int seed, Effect effect, int lowestRules) {
             this.seed = seed;
             this.random = new Random(seed * 0x9e3779b97f4a7c15L);
             Audience audience =
                     random.nextBoolean() ? Audience.nodes() : Audience.nodes().label("application", "orders");
             Duration observation = Duration.ofSeconds(any(List.of(30, 60, 300)));
-            this.cluster =
-                    new SimulatedRollout(any(List.of(3, 4, 4)), new RolloutPlan(audience, any(PLANS), observation));
+            this.cluster = new SimulatedRollout(
+                    any(List.of(lowestRules, 4, 4)), new RolloutPlan(audience, any(PLANS), observation));
 
             boolean doOrdersVote = random.nextInt(4) == 0;
             boolean isPlainGet = effect != Effect.REJECTION && random.nextInt(3) == 0;
@@ -108,7 +137,20 @@ final class FleetSimulationTest {
             cluster.withDisk.addAll(cluster.voters);
             IntStream.range(0, random.nextInt(4))
                     .forEach(i -> add(bystander("other" + i, random.nextInt(3) == 0), 1 + random.nextInt(12)));
-            cluster.findings = (node, well) -> podOf(node).finding();
+            cluster.findings = (node, well) -> SimulatedStrangers.isStranger(node)
+                    ? strangers.lie()
+                    : podOf(node).finding();
+        }
+
+        Scenario enforce() {
+            cluster.grant("orders");
+            cluster.setMode(AccessMode.ENFORCING);
+            return this;
+        }
+
+        Scenario withStrangers() {
+            strangers = new SimulatedStrangers(cluster, new Random(seed));
+            return this;
         }
 
         private SimulatedPod.Spec bystander(String name, boolean isStateful) {
@@ -137,14 +179,27 @@ final class FleetSimulationTest {
                     change(random.nextBoolean() ? orders : any(applications));
                     nextChange += 60 + random.nextInt(600);
                 }
+                if (strangers != null) {
+                    strangers.step();
+                }
                 cluster.run(1);
                 applications.forEach(SimulatedDeployment::step);
                 if (orders.failedStarts >= 2 && stepOfSecondFailedStart == 0 && cluster.isOpen()) {
                     stepOfSecondFailedStart = cluster.rollout().progress().step();
                 }
-                assertHoldersAreNearTheStep();
+                List<PeerId> holders = cluster.holders().stream()
+                        .filter(node -> !SimulatedStrangers.isStranger(node))
+                        .toList();
+                assertHoldersAreNearTheStep(holders.size());
+                record(phase() + " " + cluster.rollout().progress().step() + " " + holders);
             }
             return this;
+        }
+
+        private void record(String situation) {
+            if (trace.isEmpty() || !trace.get(trace.size() - 1).endsWith(situation)) {
+                trace.add(seconds + ": " + situation);
+            }
         }
 
         private void change(SimulatedDeployment application) {
@@ -156,7 +211,7 @@ final class FleetSimulationTest {
         }
 
         /** Newcomers get a share by chance. Holders keep the candidates if others are scaled down, so the largest size counts. */
-        private void assertHoldersAreNearTheStep() {
+        private void assertHoldersAreNearTheStep(int holders) {
             int number = cluster.rollout().progress().step();
             if (number > 0 && cluster.isOpen()) {
                 Step step = cluster.rollout().plan().step(number);
@@ -164,7 +219,7 @@ final class FleetSimulationTest {
                         largestFleet,
                         applications.stream().mapToInt(each -> each.pods.size()).sum());
                 long wanted = step.countOf(step.isPercent() ? largestFleet : Integer.MAX_VALUE);
-                assertThat(cluster.holders().size()).as("%s", this).isLessThanOrEqualTo((int)
+                assertThat(holders).as("%s", this).isLessThanOrEqualTo((int)
                         (step.isPercent() ? 2 * wanted + 3 : wanted + 1));
             }
         }

@@ -1,5 +1,8 @@
 package dev.confab.internal.rollout;
 
+import dev.confab.access.AccessMode;
+import dev.confab.access.Grant;
+import dev.confab.access.Right;
 import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
@@ -10,6 +13,8 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.internal.state.rollout.RolloutRecord;
@@ -26,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -51,6 +57,7 @@ final class SimulatedRollout {
     final Set<PeerId> ofRelease020 = new HashSet<>();
     final Set<PeerId> inOtherRollouts = new HashSet<>();
     final Map<PeerId, KeyUse> uses = new HashMap<>();
+    final Map<PeerId, String> certificates = new HashMap<>(); // "orders" for the others
     final Map<PeerId, Long> starts = new HashMap<>();
     BiFunction<PeerId, NodeReport.Finding, NodeReport.Finding> findings = (node, well) -> well;
     KeyUse usualUse = READS_BOTH;
@@ -135,6 +142,19 @@ final class SimulatedRollout {
         send(Command.ControlRollout.byHand("r2", action));
     }
 
+    void grant(String certificate) {
+        client.send(Grants.grant(new Grant("cert:" + certificate, "app", Right.READ)));
+    }
+
+    void setMode(AccessMode mode) {
+        client.send(Grants.setMode(mode));
+    }
+
+    private RolloutAccess access() {
+        return new RolloutAccess(
+                client.machine.state(), rollout.namespaces(), name -> Caller.ofCertificate(name, false));
+    }
+
     private void send(Command command) {
         client.send(command);
         rollout = Rollouts.find(client.machine.state(), "r2").orElseThrow();
@@ -153,8 +173,8 @@ final class SimulatedRollout {
         RolloutKeys previewed = RolloutKeys.ofPreview(client.machine.state(), start);
         Map<PeerId, NodeReport> reports = nodes.keySet().stream()
                 .collect(Collectors.toMap(node -> node, node -> report(node, NodeReport.PREVIEW)));
-        return new Forecaster(start, previewed)
-                .forecast(List.copyOf(nodes.values()), new Reports(reports, outdated), risk())
+        return new Forecaster(start, previewed, access())
+                .forecast(List.copyOf(nodes.values()), withCertificates(reports), risk())
                 .lines();
     }
 
@@ -167,20 +187,33 @@ final class SimulatedRollout {
         if (hasLeader) {
             RolloutJudge judge = judges.get(leader());
             VoterRisk risk = risk();
-            Map<PeerId, NodeReport> reports = nodes.values().stream()
-                    .filter(node -> judge.needsReportOf(node, risk))
-                    .map(Member::id)
-                    .filter(node -> !silent.contains(node) && !outdated.contains(node))
-                    .collect(Collectors.toMap(node -> node, node -> report(node, "r2")));
-            judge.decide(new Reports(reports, outdated), risk).ifPresent(this::send);
+            judge.decide(ask(node -> judge.needsReportOf(node, risk)), risk).ifPresent(this::send);
         }
+    }
+
+    private Reports ask(Predicate<Member> isAsked) {
+        return withCertificates(nodes.values().stream()
+                .filter(isAsked)
+                .map(Member::id)
+                .filter(node -> !silent.contains(node) && !outdated.contains(node))
+                .collect(Collectors.toMap(node -> node, node -> report(node, "r2"))));
+    }
+
+    private Reports withCertificates(Map<PeerId, NodeReport> reports) {
+        Map<PeerId, String> proven = new HashMap<>();
+        reports.keySet().forEach(node -> proven.put(node, certificates.getOrDefault(node, "orders")));
+        return new Reports(reports, proven, outdated);
     }
 
     private void beginRound(PeerId voter) {
         State state = client.machine.state();
         long ledTerm = hasLeader && voter.equals(leader()) ? term : 0;
-        judges.computeIfAbsent(voter, absent -> new RolloutJudge(rollout, keys))
-                .beginRound(rollout, new Round(ledTerm, state.settings().version(), nodes, left, now));
+        RolloutJudge judge = judges.computeIfAbsent(voter, absent -> new RolloutJudge(rollout, keys));
+        RolloutAccess access = access();
+        judge.beginRound(rollout, new Round(ledTerm, state.settings().version(), nodes, left, now), access);
+        if (ledTerm == 0 && access.isEnforced()) {
+            judge.identify(ask(judge::isUnidentified));
+        }
     }
 
     private VoterRisk risk() {

@@ -11,6 +11,7 @@ import dev.confab.internal.state.Applied;
 import dev.confab.internal.state.Client;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.internal.watch.ManualExecutor;
@@ -27,7 +28,7 @@ final class SteppedNode {
 
     static final PeerId NAME = PeerId.of("n");
 
-    final Client client = Client.founded();
+    final Client client = Client.foundedWithRules(Rules.NEWEST.version());
     final Replica replica = new Replica(NAME, client.machine.state(), ReplicaLimits.DEFAULT);
     final CandidateOverlay overlay = CandidateOverlay.over(NAME, replica);
     final ManualExecutor workers = new ManualExecutor();
