@@ -110,7 +110,8 @@ final class Approval {
         }
         if (isAsked) {
             console.err().print(rollouts.text());
-            ask(console, Differences.keys(differences));
+            int keys = Differences.keys(differences);
+            confirm(console, "this changes " + keys + " keys", "Change " + keys + " keys?");
         }
     }
 
@@ -118,12 +119,21 @@ final class Approval {
         return !isGiven && Differences.keys(differences) > 1;
     }
 
-    private static void ask(Console console, int keys) {
-        if (!console.isTerminal()) {
-            throw new RefusedException("this changes " + keys
-                    + " keys, and there is no terminal to ask on: say --yes if it is right; nothing was written");
+    /**
+     * Asks the question, unless {@code --yes} was given.
+     *
+     * @param effect what the command does, for the error without a terminal
+     * @throws RefusedException if the user declines, or there is no terminal
+     */
+    void confirm(Console console, String effect, String question) {
+        if (isGiven) {
+            return;
         }
-        if (!console.confirm("Change " + keys + " keys?")) {
+        if (!console.isTerminal()) {
+            throw new RefusedException(
+                    effect + ", and there is no terminal to ask on: say --yes if it is right; nothing was written");
+        }
+        if (!console.confirm(question)) {
             throw new RefusedException("nothing was written");
         }
     }

@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.model.Outcome;
 import dev.confab.model.Pending;
@@ -11,7 +12,7 @@ import picocli.CommandLine.Parameters;
         name = "cancel",
         description = "Drops a scheduled change, or makes a temporary value permanent.",
         footer = {"", "Example:", "  confab pending cancel prod/acme/orders:checkout.limit"})
-final class CancelCommand extends ClusterCommand {
+final class CancelCommand extends WriteCommand {
 
     @Parameters(paramLabel = "ID", description = "As pending lists it.")
     private String id = "";
@@ -23,13 +24,12 @@ final class CancelCommand extends ClusterCommand {
     private WaitOption wait = new WaitOption();
 
     @Override
-    Report run(Confab confab) {
+    Report run(Confab confab, Author author) {
         Pending pending = confab.pending().stream()
                 .filter(each -> each.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException("nothing of the id " + id + " is pending"));
-        Outcome outcome =
-                await(writeOptions.on(confab.transaction()).cancel(pending).commit());
+        Outcome outcome = await(writeOptions.transaction(author).cancel(pending).commit());
         return wait.report(confab, program(), Written.in(pending.namespaces(), outcome));
     }
 }

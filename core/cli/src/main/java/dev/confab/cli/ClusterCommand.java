@@ -11,8 +11,12 @@ abstract class ClusterCommand extends ProgramCommand {
     /** Does it on a node that is ready. What it throws is told by {@link Failure}. */
     abstract Report run(Confab confab);
 
+    /** Reads what must be right before anything is sent. */
+    void beforeJoining() {}
+
     @Override
     public final Integer call() {
+        beforeJoining();
         return program().connection().use(confab -> {
             warnOfUnknownNamespaces(confab);
             Report report = run(confab);

@@ -41,6 +41,7 @@ final class CommandTree {
         commands.put("pending", PendingCommand::new);
         commands.put("watch", WatchCommand::new);
         commands.put("status", StatusCommand::new);
+        commands.put("access", AccessCommand::new);
         commands.put("backup", BackupCommand::new);
         commands.put("restore", RestoreCommand::new);
         commands.put("recover", RecoverCommand::new);
@@ -65,7 +66,7 @@ final class CommandTree {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((failure, line) -> complain(console, failure))
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
-                    console.err().print(Failure.text(failure) + "\n");
+                    console.err().print(TokenSource.masked(Failure.text(failure)) + "\n");
                     return Failure.exitCode(failure);
                 });
     }
@@ -76,17 +77,21 @@ final class CommandTree {
 
     private static int complain(Console console, ParameterException failure) {
         String command = failure.getCommandLine().getCommandSpec().qualifiedName();
-        console.err().print(message(failure) + "; see " + command + " --help\n");
+        console.err().print(TokenSource.masked(message(failure)) + "; see " + command + " --help\n");
         return ExitCode.WRONG_CALL;
     }
 
     private static String message(ParameterException failure) {
         if (failure instanceof UnmatchedArgumentException unmatched) {
             String first = unmatched.getUnmatched().get(0);
+            if (first.equals("--token") || first.startsWith("--token=")) {
+                return "there is no option --token, since ps would show it: give --token-file FILE or CONFAB_TOKEN";
+            }
             if (unmatched.isUnknownOption()) {
                 return "there is no option " + first + ", and before a value that begins so must be --";
             }
-            boolean isCommand = failure.getCommandLine().getParent() == null;
+            boolean isCommand = failure.getCommandLine().getParent() == null
+                    || failure.getCommandLine().getCommand() instanceof AccessCommand;
             return isCommand ? "there is no command " + first : first + " is one argument too many";
         }
         return String.valueOf(failure.getMessage());

@@ -58,7 +58,7 @@ final class ConfabCommand {
         }
     }
 
-    private ConfabCommand(Console console, Map<String, String> environment) {
+    ConfabCommand(Console console, Map<String, String> environment) {
         this.console = console;
         this.environment = environment;
     }

@@ -7,6 +7,7 @@ import dev.confab.gossip.transport.Tls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
@@ -51,18 +52,9 @@ record Connection(ConfabOptions options, List<String> seeds, Duration timeout) {
     }
 
     private static boolean protect(ConfabOptions.Builder options, ConnectionSettings settings) {
-        if (settings.find("tls.certificate").isPresent()) {
-            options.tls(Tls.pem(
-                    Path.of(settings.require("tls.certificate")),
-                    Path.of(settings.require("tls.key")),
-                    Path.of(settings.require("tls.authority"))));
-            return true;
-        } else if (settings.find("tls.key-store").isPresent()) {
-            options.tls(Tls.pkcs12(
-                    Path.of(settings.require("tls.key-store")),
-                    settings.require("tls.key-store-password").toCharArray(),
-                    Path.of(settings.require("tls.trust-store")),
-                    settings.require("tls.trust-store-password").toCharArray()));
+        Optional<Tls> tls = tls(settings);
+        if (tls.isPresent()) {
+            options.tls(tls.get());
             return true;
         }
         boolean isInsecure = settings.find("insecure").filter("true"::equals).isPresent();
@@ -70,6 +62,35 @@ record Connection(ConfabOptions options, List<String> seeds, Duration timeout) {
             options.insecure();
         }
         return isInsecure;
+    }
+
+    /** Returns the certificate and the voters' names, if there is a certificate. Throws as {@link #of}. */
+    static Optional<Tls> tls(ConnectionSettings settings) {
+        List<String> voters = settings.voters();
+        Optional<Tls> tls = certificate(settings);
+        if (voters.isEmpty()) {
+            return tls;
+        }
+        if (tls.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--tls-voters needs TLS: give --tls-certificate, --tls-key and --tls-authority");
+        }
+        return Optional.of(tls.get().voters(voters.toArray(String[]::new)));
+    }
+
+    private static Optional<Tls> certificate(ConnectionSettings settings) {
+        if (settings.find("tls.certificate").isPresent()) {
+            return Optional.of(Tls.pem(
+                    Path.of(settings.require("tls.certificate")),
+                    Path.of(settings.require("tls.key")),
+                    Path.of(settings.require("tls.authority"))));
+        }
+        return settings.find("tls.key-store")
+                .map(store -> Tls.pkcs12(
+                        Path.of(store),
+                        settings.require("tls.key-store-password").toCharArray(),
+                        Path.of(settings.require("tls.trust-store")),
+                        settings.require("tls.trust-store-password").toCharArray()));
     }
 
     /** Unique, as several commands may run at a time; the history tells it beside the author. */
@@ -108,7 +129,7 @@ record Connection(ConfabOptions options, List<String> seeds, Duration timeout) {
                     : ("check that it runs and can be reached from here; " + cause);
             throw new NotJoinedException(
                     "no cluster let this command in at " + String.join(", ", seeds) + " within " + timeout.toMillis()
-                            + " ms: " + problem,
+                            + " ms: " + Failure.withOptionNames(problem),
                     e);
         }
     }

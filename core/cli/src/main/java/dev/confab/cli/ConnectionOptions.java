@@ -61,6 +61,21 @@ final class ConnectionOptions {
     private @Nullable String tlsAuthority;
 
     @Option(
+            names = "--tls-voters",
+            paramLabel = "NAME,...",
+            scope = ScopeType.INHERIT,
+            description = "The names of the voters' certificates; no other node is believed or sent a token.")
+    private @Nullable String tlsVoters;
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description =
+                    "Your token (a JWT), or set CONFAB_TOKEN. Writes then need your grants, not the certificate's.")
+    private @Nullable String tokenFile;
+
+    @Option(
             names = "--secret-file",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
@@ -91,6 +106,8 @@ final class ConnectionOptions {
                 "tls.certificate", tlsCertificate,
                 "tls.key", tlsKey,
                 "tls.authority", tlsAuthority,
+                "tls.voters", tlsVoters,
+                "token-file", tokenFile,
                 "secret-file", secretFile,
                 "insecure", isInsecure ? true : null);
         return ConnectionSettings.of(said, environment, config);

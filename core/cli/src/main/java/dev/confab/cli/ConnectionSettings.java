@@ -39,12 +39,16 @@ record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, 
     }
 
     Optional<String> find(String name) {
+        return findEvenIfBlank(name).filter(value -> !value.isBlank());
+    }
+
+    /** For a setting that an empty shell variable must not turn off. */
+    Optional<String> findEvenIfBlank(String name) {
         String variable = "CONFAB_" + name.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
         return findSaid(name)
                 .or(() -> Optional.ofNullable(environment.get(variable)))
                 .or(() -> Optional.ofNullable(file.get(PREFIX + name)))
-                .or(() -> list(PREFIX + name + "["))
-                .filter(value -> !value.isBlank());
+                .or(() -> list(PREFIX + name + "["));
     }
 
     /** @throws IllegalArgumentException if there are none */
@@ -53,6 +57,22 @@ record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, 
                 .orElseThrow(() -> new IllegalArgumentException("it is not said where the cluster is: give --seeds"
                         + " HOST:PORT, CONFAB_SEEDS, or confab.seeds in ~/.confab.properties"));
         return List.of(seeds.strip().split("\\s*,\\s*"));
+    }
+
+    /**
+     * The names of the voters' certificates; empty if they are not set.
+     *
+     * @throws IllegalArgumentException if they are set, but a name is empty
+     */
+    List<String> voters() {
+        List<String> names = findEvenIfBlank("tls.voters")
+                .map(voters -> List.of(voters.strip().split("\\s*,\\s*", -1)))
+                .orElse(List.of());
+        if (names.contains("")) {
+            throw new IllegalArgumentException("--tls-voters, CONFAB_TLS_VOTERS or confab.tls.voters must be names of"
+                    + " certificates with commas between them, but has an empty one");
+        }
+        return names;
     }
 
     /** @throws IllegalArgumentException if it is nowhere */
@@ -67,6 +87,6 @@ record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, 
                 .filter(entry -> entry.getKey().startsWith(beginning))
                 .map(Map.Entry::getValue)
                 .collect(Collectors.joining(","));
-        return Optional.of(elements);
+        return Optional.of(elements).filter(joined -> !joined.isEmpty());
     }
 }

@@ -1,6 +1,8 @@
 package dev.confab.cli;
 
+import dev.confab.access.PermissionDeniedException;
 import dev.confab.history.HistoryGoneException;
+import dev.confab.internal.text.Escapes;
 import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.InvalidValueException;
 import dev.confab.model.NoQuorumException;
@@ -39,11 +41,26 @@ final class Failure {
             return "the history begins at revision " + gone.oldestReadable() + ", nothing before it can be read";
         } else if (failure instanceof RulesUpgradeRequiredException) {
             return "the cluster decides by the rules of an older release: run upgrade-rules once every node has this one";
+        } else if (failure instanceof PermissionDeniedException denied) {
+            return denial(denied);
         } else if (failure instanceof InvalidPathException path) {
             return "Java cannot open " + path.getInput() + " (" + path.getReason()
                     + "); if it is not ASCII, set LC_ALL=C.UTF-8";
         }
         String message = failure.getMessage();
         return message == null ? failure.toString() : message;
+    }
+
+    /** For what the library says about the command's own node. */
+    static String withOptionNames(String problem) {
+        return problem.replace("Tls.voters(...)", "--tls-voters").replace("voters(...)", "--tls-voters");
+    }
+
+    private static String denial(PermissionDeniedException denied) {
+        String who = denied.principal().isEmpty() ? "a node without TLS" : Escapes.line(denied.principal());
+        return "denied: " + who + " needs " + GrantTexts.right(denied.right(), denied.namespace())
+                + GrantTexts.command(denied.principal(), denied.namespace(), denied.right())
+                        .map(command -> "; an administrator can give it with: " + command)
+                        .orElse(", which no grant can give");
     }
 }

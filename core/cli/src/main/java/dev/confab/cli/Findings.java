@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
  * What {@code status} found: problems, which fail {@code --check}, and notes, which do not. Immutable.
  *
  * @param own the status of the command's own node
+ * @param unprotected the nodes that believe every member although the cluster has named its voters
  */
-record Findings(Status own, ClusterReport cluster, PendingRestarts restarts) {
+record Findings(Status own, ClusterReport cluster, PendingRestarts restarts, List<String> unprotected) {
 
     /** How many problems, and how many notes, are printed as text. */
     static final int LINES_MAX = 30;
@@ -34,7 +35,7 @@ record Findings(Status own, ClusterReport cluster, PendingRestarts restarts) {
             problems.add("nobody leads, so nothing can be written");
         }
         problems.addAll(voterProblems());
-        own.problem().ifPresent(problems::add);
+        own.problem().map(Failure::withOptionNames).ifPresent(problems::add);
         Map<String, Set<String>> nodesByText = new LinkedHashMap<>();
         cluster.silent().stream()
                 .filter(node -> cluster.voters().stream().map(Voter::node).noneMatch(node::equals))
@@ -64,6 +65,8 @@ record Findings(Status own, ClusterReport cluster, PendingRestarts restarts) {
     List<String> notes() {
         Map<String, Set<String>> nodesByText = new LinkedHashMap<>();
         cluster.outdated().forEach(node -> add(nodesByText, "a release before 0.3.0 cannot report its problems", node));
+        unprotected.forEach(node -> add(
+                nodesByText, "believes every member, not only the voters; it needs 0.3.0 and Tls.voters(...)", node));
         restarts.keys()
                 .forEach(
                         key -> add(nodesByText, key.key() + " of " + key.namespace() + " needs a restart", key.node()));

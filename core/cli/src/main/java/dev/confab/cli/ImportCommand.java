@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.ConfigMap;
 import dev.confab.DryRun;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Writes a file of properties, YAML or JSON into a namespace as one change, after it showed it.",
         footer = {"", "Example:", "  confab import prod/acme/orders application.yml --profile prod --dry-run"})
-final class ImportCommand extends ClusterCommand {
+final class ImportCommand extends WriteCommand {
 
     @Parameters(index = "0", paramLabel = "NAMESPACE")
     private String namespace = "";
@@ -60,14 +61,15 @@ final class ImportCommand extends ClusterCommand {
     private WaitOption wait = new WaitOption();
 
     @Override
-    Report run(Confab confab) {
+    Report run(Confab confab, Author author) {
         ImportMode mode = isReplacing ? ImportMode.REPLACE : ImportMode.MERGE;
-        ConfigMap map = writeOptions.on(confab.map(namespace));
+        ConfigMap map = writeOptions.map(author, namespace);
         Map<String, String> values = read();
         warnOfTemporaryValues(confab, values);
         if (isDryRun) {
             DryRun dryRun = map.dryRunImport(values, mode);
-            return DryRunReport.of(dryRun, dryRun.differences().values())
+            return withCaveat(
+                            confab, DryRunReport.of(dryRun, dryRun.differences().values()))
                     .with(RolloutNotices.of(confab, namespace, dryRun));
         }
         if (!isReplacing) {

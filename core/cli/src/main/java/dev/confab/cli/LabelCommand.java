@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.ConfigMap;
 import dev.confab.model.Outcome;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Gives the present revision of a namespace a name, for diff and rollback; without a name lists them.",
         footer = {"", "Example:", "  confab label prod/acme/orders release-2026-12"})
-final class LabelCommand extends ClusterCommand {
+final class LabelCommand extends WriteCommand {
 
     @Parameters(index = "0", paramLabel = "NAMESPACE")
     private String namespace = "";
@@ -39,8 +40,13 @@ final class LabelCommand extends ClusterCommand {
     private WaitOption wait = new WaitOption();
 
     @Override
-    Report run(Confab confab) {
-        ConfigMap map = writeOptions.on(confab.map(namespace));
+    boolean isWriting() {
+        return label != null;
+    }
+
+    @Override
+    Report run(Confab confab, Author author) {
+        ConfigMap map = writeOptions.map(author, namespace);
         if (label != null) {
             Outcome outcome = await(change(confab, map, label));
             return wait.report(confab, program(), Written.in(List.of(namespace), outcome));

@@ -37,6 +37,11 @@ final class LiteralArguments {
     private static int execute(ParseResult all) {
         for (ParseResult command = all; command != null; command = command.subcommand()) {
             requireOptionValues(command, all.originalArgs());
+            if (command.hasSubcommand() && command.hasMatchedOption("--in")) { // access --in prod off
+                throw new ParameterException(
+                        command.commandSpec().commandLine(),
+                        "--in only limits the list of grants, so nothing was done");
+            }
             if (!command.equals(all) && command.isUsageHelpRequested()) {
                 requireHelpIsMeant(command, all.originalArgs());
             }

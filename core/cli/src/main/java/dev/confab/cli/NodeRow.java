@@ -39,6 +39,7 @@ record NodeRow(String node, String role, String address, Optional<PeerStatus> pe
         return List.copyOf(rows.values());
     }
 
+    /** The last cell is dropped by a table without that column. */
     void addTo(Table table) {
         table.row(
                 node,
@@ -47,7 +48,8 @@ record NodeRow(String node, String role, String address, Optional<PeerStatus> pe
                 revision().map(Object::toString).orElse("?"),
                 behind().map(Object::toString).orElse("?"),
                 heard().map(age -> age.toSeconds() + " s ago").orElse(peer.isPresent() ? "not yet" : "never"),
-                address);
+                address,
+                certificate().orElse("?"));
     }
 
     Map<String, Object> json(Findings findings) {
@@ -59,9 +61,14 @@ record NodeRow(String node, String role, String address, Optional<PeerStatus> pe
                 "behind", behind(),
                 "heardMillisAgo", heard().map(Duration::toMillis),
                 "address", address,
+                "certificate", certificate(),
                 "labels", peer.map(PeerStatus::labels).orElse(Map.of()));
         json.putAll(findings.json(node));
         return json;
+    }
+
+    private Optional<String> certificate() {
+        return peer.flatMap(PeerStatus::certificate);
     }
 
     private String state() {

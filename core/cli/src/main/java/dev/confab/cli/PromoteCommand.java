@@ -1,6 +1,6 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
+import dev.confab.Author;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 final class PromoteCommand extends VoterCommand {
 
     @Override
-    CompletableFuture<Void> begin(Confab confab, String name) {
-        return confab.promote(name);
+    CompletableFuture<Void> begin(Author author, String name) {
+        return author.promote(name);
     }
 }

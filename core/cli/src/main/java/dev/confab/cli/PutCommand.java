@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.DryRun;
 import dev.confab.Transaction;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Parameters;
             "  confab put prod/acme/orders checkout.limit 0 --for 30m",
             "  confab put prod/acme/orders banner --file banner.txt"
         })
-final class PutCommand extends ClusterCommand {
+final class PutCommand extends WriteCommand {
 
     @Parameters(index = "0", paramLabel = "NAMESPACE")
     private String namespace = "";
@@ -62,12 +63,12 @@ final class PutCommand extends ClusterCommand {
     private WaitOption wait = new WaitOption();
 
     @Override
-    Report run(Confab confab) {
+    Report run(Confab confab, Author author) {
         if (effectiveAt != null && wait.isGiven()) {
             throw new IllegalArgumentException(
                     "--wait cannot wait for a value that takes effect later; leave out --wait or --at");
         }
-        Transaction change = writeOptions.on(confab.transaction());
+        Transaction change = writeOptions.transaction(author);
         String text = text(confab);
         if (expiresAfter == null) {
             change.put(namespace, key, text);

@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.Transaction;
 import dev.confab.model.Outcome;
@@ -11,7 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Removes keys, all or none; asks if there are several.",
         footer = {"", "Example:", "  confab remove prod/acme/orders checkout.old --because OPS-77"})
-final class RemoveCommand extends ClusterCommand {
+final class RemoveCommand extends WriteCommand {
 
     @Parameters(index = "0", paramLabel = "NAMESPACE")
     private String namespace = "";
@@ -29,18 +30,18 @@ final class RemoveCommand extends ClusterCommand {
     private WaitOption wait = new WaitOption();
 
     @Override
-    Report run(Confab confab) {
+    Report run(Confab confab, Author author) {
         approval.limitToNamedKeys();
         Outcome outcome = approval.write(
                 confab,
                 program(),
-                () -> Plan.of(confab, namespace, change(confab).dryRun()),
-                revision -> change(confab).ifRevision(namespace, revision).commit());
+                () -> Plan.of(confab, namespace, change(author).dryRun()),
+                revision -> change(author).ifRevision(namespace, revision).commit());
         return wait.report(confab, program(), Written.keys(namespace, keys, outcome));
     }
 
-    private Transaction change(Confab confab) {
-        Transaction change = writeOptions.on(confab.transaction()).onlyIfChanged();
+    private Transaction change(Author author) {
+        Transaction change = writeOptions.transaction(author).onlyIfChanged();
         keys.forEach(key -> change.remove(namespace, key));
         return change;
     }

@@ -45,7 +45,8 @@ record Report(int exitCode, String text, String complaint, Map<String, ?> json) 
         return new Report(exitCode, text, complaint + lines, all);
     }
 
-    private static Report of(Outcome outcome) {
+    /** What became of a write that concerns no rollout. */
+    static Report of(Outcome outcome) {
         long revision = outcome.revision();
         if (outcome instanceof Outcome.Committed) {
             return done("committed as revision " + revision + "\n", json("committed", revision));

@@ -27,12 +27,15 @@ final class RestoreCommand extends ProgramCommand {
 
     @Override
     public Integer call() {
-        String cluster = program()
-                .settings()
-                .find("cluster")
+        ConnectionSettings settings = program().settings();
+        String cluster = settings.find("cluster")
                 .orElseThrow(() -> new IllegalArgumentException(
                         "--cluster must be given: the name with which the node is started"));
-        Restored restored = Confab.restore(node.options(ConfabOptions.builder().cluster(cluster)), file);
+        ConfabOptions.Builder options = ConfabOptions.builder().cluster(cluster);
+        if (!settings.voters().isEmpty()) { // the certificate must then be a voter's
+            Connection.tls(settings).ifPresent(options::tls);
+        }
+        Restored restored = Confab.restore(node.options(options), file);
         program()
                 .print(Report.done(
                                 "restored: " + restored.describe() + "\n",

@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.DryRun;
 import dev.confab.Rollback;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Brings a namespace, or some keys of it, back to what it was, as one new change.",
         footer = {"", "Example:", "  confab rollback prod/acme/orders --to \"30m ago\" --preview"})
-final class RollbackCommand extends ClusterCommand {
+final class RollbackCommand extends WriteCommand {
 
     @Parameters(index = "0", paramLabel = "NAMESPACE")
     private String namespace = "";
@@ -41,12 +42,12 @@ final class RollbackCommand extends ClusterCommand {
     private WaitOption wait = new WaitOption();
 
     @Override
-    Report run(Confab confab) {
+    Report run(Confab confab, Author author) {
         awaitHistory(confab);
-        Rollback rollback = rollback(confab);
+        Rollback rollback = rollback(confab, author);
         if (isPreview) {
             DryRun dryRun = rollback.dryRun();
-            return DryRunReport.of(dryRun, rollback.preview().differences())
+            return withCaveat(confab, DryRunReport.of(dryRun, rollback.preview().differences()))
                     .with(RolloutNotices.of(confab, namespace, dryRun));
         }
         Outcome outcome = approval.write(
@@ -59,8 +60,8 @@ final class RollbackCommand extends ClusterCommand {
         return wait.report(confab, program(), Written.keys(namespace, named, outcome));
     }
 
-    private Rollback rollback(Confab confab) {
-        Rollback rollback = writeOptions.on(confab.rollback());
+    private Rollback rollback(Confab confab, Author author) {
+        Rollback rollback = writeOptions.rollback(author);
         if (keys.isEmpty()) {
             rollback.namespace(namespace);
         } else {

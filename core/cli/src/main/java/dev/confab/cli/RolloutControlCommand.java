@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.RolloutControl;
 import dev.confab.internal.text.Escapes;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The commands that steer an open rollout. */
-abstract class RolloutControlCommand extends ClusterCommand {
+abstract class RolloutControlCommand extends WriteCommand {
 
     private final Function<RolloutControl, CompletableFuture<Outcome>> action;
 
@@ -31,8 +32,8 @@ abstract class RolloutControlCommand extends ClusterCommand {
     }
 
     @Override
-    final Report run(Confab confab) {
-        RolloutControl rollout = confab.rollout(id).as(writeOptions.author()).because(writeOptions.reason());
+    final Report run(Confab confab, Author author) {
+        RolloutControl rollout = writeOptions.rollout(author, id);
         int step = wait.isGiven() ? requestedStep(rollout.status().step()) : 0;
         Outcome outcome = await(action.apply(rollout));
         RolloutStatus status = rollout.status();

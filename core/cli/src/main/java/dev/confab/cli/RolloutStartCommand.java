@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.Rollout;
 import dev.confab.history.Comparison;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "  confab rollout start prod/acme/orders http.timeout=300ms --steps 1,10%%,50%% --observe 5m",
             "  confab rollout start prod/acme/orders login.new=true --requests --label tier=beta --steps 100%% --paused"
         })
-final class RolloutStartCommand extends ClusterCommand {
+final class RolloutStartCommand extends WriteCommand {
 
     @Parameters(index = "0", paramLabel = "NAMESPACE")
     private String namespace = "";
@@ -76,11 +77,11 @@ final class RolloutStartCommand extends ClusterCommand {
     private WaitOption wait = new WaitOption();
 
     @Override
-    Report run(Confab confab) {
+    Report run(Confab confab, Author author) {
         if (values.isEmpty() && removed.isEmpty()) {
             throw new IllegalArgumentException("a rollout must have keys: give KEY=VALUE or --remove KEY");
         }
-        Rollout rollout = confab.rollout().as(writeOptions.author()).because(writeOptions.reason());
+        Rollout rollout = writeOptions.rollout(author);
         rollout.to(audience()).steps(steps.stream().map(Step::parse).toArray(Step[]::new));
         values.stream()
                 .map(RolloutStartCommand::pair)
@@ -93,7 +94,7 @@ final class RolloutStartCommand extends ClusterCommand {
             rollout.paused();
         }
         RolloutPreview preview = rollout.preview();
-        Report report = isPreview ? preview(preview) : start(confab, rollout, preview.plan());
+        Report report = isPreview ? withCaveat(confab, preview(preview)) : start(confab, rollout, preview.plan());
         return report.with(RolloutNotices.of(confab, List.of(namespace)));
     }
 

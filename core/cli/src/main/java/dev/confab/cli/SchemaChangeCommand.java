@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.ConfigSchema;
 import dev.confab.DryRun;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Changes rules of a schema as one commit, after it showed the difference. Used once. */
-abstract class SchemaChangeCommand extends ClusterCommand {
+abstract class SchemaChangeCommand extends WriteCommand {
 
     @Parameters(index = "0", paramLabel = "NAMESPACE")
     private String namespace = "";
@@ -61,14 +62,14 @@ abstract class SchemaChangeCommand extends ClusterCommand {
         private boolean isForced;
 
         @Override
-        Report run(Confab confab) {
+        Report run(Confab confab, Author author) {
             String name = TextInput.name(file);
             List<Rule> rules = SchemaFile.read(
                     name, TextInput.bytes(file, program().console().in()));
             if (rules.isEmpty()) {
                 throw new RefusedException(name + " has no rule; nothing was written");
             }
-            return change(confab, isForced, schema -> {
+            return change(confab, author, isForced, schema -> {
                 if (isReplacing) {
                     schema.keySet().retainAll(rules.stream().map(Rule::target).toList());
                 }
@@ -92,20 +93,20 @@ abstract class SchemaChangeCommand extends ClusterCommand {
         private List<String> targets = List.of();
 
         @Override
-        Report run(Confab confab) {
-            return change(confab, false, schema -> targets.forEach(schema::remove));
+        Report run(Confab confab, Author author) {
+            return change(confab, author, false, schema -> targets.forEach(schema::remove));
         }
     }
 
     /** The edit is given the present rules by their targets, perhaps several times. */
-    final Report change(Confab confab, boolean isForced, Consumer<Map<String, Rule>> edit) {
-        ConfigSchema checked =
-                confab.schema(namespace).as(writeOptions.author()).because(writeOptions.reason());
+    final Report change(Confab confab, Author author, boolean isForced, Consumer<Map<String, Rule>> edit) {
+        ConfigSchema checked = writeOptions.schema(author, namespace);
         ConfigSchema schema = isForced ? checked.force() : checked;
         Supplier<Rule[]> wanted = () -> edited(schema.rules(), edit);
         if (isDryRun) {
             DryRun dryRun = schema.dryRunReplace(wanted.get());
-            Report report = DryRunReport.of(dryRun, dryRun.differences().values())
+            Report report = withCaveat(
+                            confab, DryRunReport.of(dryRun, dryRun.differences().values()))
                     .with(RolloutNotices.of(confab, namespace, dryRun));
             return isForced && dryRun.isAccepted()
                     ? SchemaCommand.withBreaches(report, violations(checked.dryRunReplace(wanted.get())))

@@ -3,6 +3,7 @@ package dev.confab.cli;
 import dev.confab.Confab;
 import dev.confab.PeerStatus;
 import dev.confab.Status;
+import dev.confab.access.AccessMode;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.runtime.ClusterReport;
 import java.time.Duration;
@@ -35,14 +36,23 @@ final class StatusCommand extends ClusterCommand {
         ClusterReport cluster = await(confab.inspect());
         PendingRestarts restarts = await(confab.pendingRestarts());
         Status status = confab.status();
-        Findings findings = new Findings(status, cluster, restarts);
         List<PeerStatus> peers = applications(confab);
         List<NodeRow> nodes = NodeRow.of(peers, cluster.voters());
         List<String> silent = SilentSeeds.of(program().settings().seeds(), peers);
+        AccessMode mode = confab.access().mode();
+        boolean isProtected =
+                mode != AccessMode.OFF || !program().settings().voters().isEmpty();
+        List<String> unprotected = peers.stream()
+                .map(PeerStatus::node)
+                .filter(status.unprotected()::contains)
+                .toList();
+        Findings findings = new Findings(status, cluster, restarts, isProtected ? unprotected : List.of());
         Map<String, Object> json = Json.object(
                 "revision", status.head().revision(),
                 "leader", status.leader(),
                 "rules", status.rules(),
+                "access", GrantTexts.name(mode),
+                "unprotected", unprotected,
                 "problem", status.problem(),
                 "nodes", nodes.stream().map(node -> node.json(findings)).toList(),
                 "silentSeeds", silent);
@@ -50,8 +60,9 @@ final class StatusCommand extends ClusterCommand {
         String leader = status.leader().orElse("nobody");
         return new Report(
                 exitCode(findings),
-                "revision " + status.head().revision() + ", led by " + leader + "\n" + findings.text() + "\n"
-                        + table(nodes, silent),
+                "revision " + status.head().revision() + ", led by " + leader + "\n"
+                        + (mode == AccessMode.OFF ? "" : GrantTexts.line(mode)) + findings.text() + "\n"
+                        + table(nodes, silent, isProtected),
                 "",
                 json);
     }
@@ -63,12 +74,13 @@ final class StatusCommand extends ClusterCommand {
         return isChecking && !findings.problems().isEmpty() ? ExitCode.REFUSED : ExitCode.DONE;
     }
 
-    private static Table table(List<NodeRow> nodes, List<String> silentSeeds) {
-        Table table = new Table("NODE", "ROLE", "STATE", "REVISION", "BEHIND", "HEARD", "ADDRESS");
+    private static Table table(List<NodeRow> nodes, List<String> silentSeeds, boolean hasCertificates) {
+        String titles = "NODE ROLE STATE REVISION BEHIND HEARD ADDRESS" + (hasCertificates ? " CERTIFICATE" : "");
+        Table table = new Table(titles.split(" ", -1));
         nodes.forEach(node -> node.addTo(table));
         silentSeeds.stream()
                 .filter(seed -> nodes.stream().noneMatch(node -> node.address().equals(seed)))
-                .forEach(seed -> table.row("?", "seed", "silent", "?", "?", "never", seed));
+                .forEach(seed -> table.row("?", "seed", "silent", "?", "?", "never", seed, "?"));
         return table;
     }
 

@@ -1,16 +1,17 @@
 package dev.confab.cli;
 
+import dev.confab.Author;
 import dev.confab.Confab;
 import picocli.CommandLine.Command;
 
 @Command(
         description = "Lets the voters use what their new release adds. An older release cannot vote any more then.",
         footer = {"", "Example:", "  confab upgrade-rules"})
-final class UpgradeRulesCommand extends ClusterCommand {
+final class UpgradeRulesCommand extends WriteCommand {
 
     @Override
-    Report run(Confab confab) {
-        await(confab.upgradeRules());
+    Report run(Confab confab, Author author) {
+        await(author.upgradeRules());
         return Report.done("done\n", Json.object("upgraded", true));
     }
 }

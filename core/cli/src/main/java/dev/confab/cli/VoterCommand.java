@@ -1,20 +1,21 @@
 package dev.confab.cli;
 
+import dev.confab.Author;
 import dev.confab.Confab;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Parameters;
 
 /** A command that concerns the vote of one node. */
-abstract class VoterCommand extends ClusterCommand {
+abstract class VoterCommand extends WriteCommand {
 
     @Parameters(paramLabel = "NODE", description = "Its name, as status shows it.")
     private String node = "";
 
-    abstract CompletableFuture<Void> begin(Confab confab, String name);
+    abstract CompletableFuture<Void> begin(Author author, String name);
 
     @Override
-    final Report run(Confab confab) {
-        await(begin(confab, node));
+    final Report run(Confab confab, Author author) {
+        await(begin(author, node));
         return Report.done("done\n", Json.object("node", node));
     }
 }

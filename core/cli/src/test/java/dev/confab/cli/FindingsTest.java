@@ -24,7 +24,8 @@ final class FindingsTest {
         Findings findings = new Findings(
                 WELL,
                 new ClusterReport(VOTERS, List.of(), List.of(), List.of("old")),
-                new PendingRestarts(List.of(new PendingRestarts.Key("a", "prod", "db.url", "pool")), List.of("old")));
+                new PendingRestarts(List.of(new PendingRestarts.Key("a", "prod", "db.url", "pool")), List.of("old")),
+                List.of());
 
         assertThat(findings.problems()).isEmpty();
         assertThat(findings.text()).isEqualTo("""
@@ -71,7 +72,7 @@ final class FindingsTest {
     }
 
     private static Findings findings(List<Voter> voters, List<NodeReport> reports, List<String> silent) {
-        return new Findings(WELL, new ClusterReport(voters, reports, silent, List.of()), NO_RESTARTS);
+        return new Findings(WELL, new ClusterReport(voters, reports, silent, List.of()), NO_RESTARTS, List.of());
     }
 
     private static NodeReport report(String node, String problem) {

@@ -27,6 +27,7 @@ class HelpTest {
                 "pending",
                 "watch",
                 "status",
+                "access",
                 "backup",
                 "explain",
                 "find",

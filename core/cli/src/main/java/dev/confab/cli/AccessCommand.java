@@ -1,0 +1,41 @@
+package dev.confab.cli;
+
+import dev.confab.Confab;
+import dev.confab.access.AccessMode;
+import dev.confab.access.Grant;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        description = "Lists who may change what, and whether that is enforced. Changes both.",
+        subcommands = {
+            AccessGrantCommand.class,
+            AccessRevokeCommand.class,
+            AccessExplainCommand.class,
+            AccessWhoamiCommand.class,
+            AccessDenialsCommand.class,
+            AccessModeCommand.Observe.class,
+            AccessModeCommand.Enforce.class,
+            AccessModeCommand.Off.class
+        },
+        footer = {"", "Example:", "  confab access --in prod/acme"})
+final class AccessCommand extends ClusterCommand {
+
+    /** No argument, or a mistyped {@code access enfroce} would succeed. */
+    @Option(names = "--in", paramLabel = "PATH", description = "Only the grants that apply in or below this namespace.")
+    private String path = Grant.EVERYTHING;
+
+    @Override
+    Report run(Confab confab) {
+        GrantScope.warnIfUnknown(confab, program(), path);
+        AccessMode mode = confab.access().mode();
+        List<Grant> grants = confab.access().grants().stream()
+                .filter(grant ->
+                        GrantScope.covers(path, grant.namespace()) || GrantScope.covers(grant.namespace(), path))
+                .toList();
+        return Report.done(
+                GrantTexts.line(mode) + "\n" + GrantTexts.table(grants),
+                Json.object("mode", GrantTexts.name(mode), "grants", GrantTexts.json(grants)));
+    }
+}
