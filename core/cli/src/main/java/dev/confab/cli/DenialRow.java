@@ -22,7 +22,7 @@ record DenialRow(Denial denial, State state, Optional<String> command) {
     enum State {
         GRANTED("granted"),
         /** A denial names the user, but not the groups of the token. */
-        GROUP_GRANTED("granted to a group"),
+        GROUP_GRANTED("not granted, unless to one of its groups"),
         MISSING("not granted"),
         IMPOSSIBLE("cannot be granted");
 
