@@ -73,7 +73,7 @@ public final class Main {
         all.put("threads", new ThreadCount());
         all.put("silence", new Silence());
         all.put("nodes", new RealFleet());
-        all.put("signatures", new SignedFleet(Integer.getInteger("nodes", 25)));
+        all.put("signatures", new SignedFleet(Integer.getInteger("nodes", 100)));
         all.put("joining", new Joining());
         return all;
     }

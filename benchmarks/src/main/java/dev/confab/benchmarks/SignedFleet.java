@@ -14,7 +14,7 @@ import java.util.UUID;
 
 /**
  * What signatures cost: from a put on the leader to the last listener of real nodes with TLS in one JVM, one put at a time. One cluster
- * believes every member, the others believe only voters. All are alive through the whole run and take turns put by put.
+ * believes every member, the others believe only voters. They run one after the other, since three of them overload a small machine.
  */
 final class SignedFleet implements Harness {
 
@@ -34,39 +34,34 @@ final class SignedFleet implements Harness {
             certificates.add("ec", EC);
             certificates.add("rsa", "-keyalg RSA -keysize 2048");
             Tls follower = certificates.tls("follower");
-            try (Cluster unsigned = new Cluster(certificates.tls("ec"), follower);
-                    Cluster ec = new Cluster(certificates.tls("ec").voters("ec"), follower.voters("ec"));
-                    Cluster rsa = new Cluster(certificates.tls("rsa").voters("rsa"), follower.voters("rsa"))) {
-                measure(List.of(unsigned, ec, rsa), scale);
-                return List.of(row("EC P-256", ec, unsigned), row("RSA 2048", rsa, unsigned));
-            }
+            Latencies ec = measure(certificates.tls("ec").voters("ec"), follower.voters("ec"), scale);
+            Latencies unsigned = measure(certificates.tls("ec"), follower, scale);
+            Latencies rsa = measure(certificates.tls("rsa").voters("rsa"), follower.voters("rsa"), scale);
+            return List.of(row("EC P-256", ec, unsigned), row("RSA 2048", rsa, unsigned));
         }
     }
 
-    private void measure(List<Cluster> clusters, Scale scale) throws InterruptedException {
-        for (Cluster cluster : clusters) {
+    /** The first run warms up. */
+    private Latencies measure(Tls voterTls, Tls followerTls, Scale scale) throws InterruptedException {
+        try (Cluster cluster = new Cluster(voterTls, followerTls)) {
             cluster.grow(size);
-        }
-        for (int run = 0; run <= scale.runs(); run++) {
-            long endNanos = System.nanoTime() + 3 * scale.span().toNanos();
-            while (System.nanoTime() - endNanos < 0) {
-                for (Cluster cluster : clusters) {
+            for (int run = 0; run <= scale.runs(); run++) {
+                long endNanos = System.nanoTime() + (run == 0 ? 3 : 1) * scale.span().toNanos();
+                while (System.nanoTime() - endNanos < 0) {
                     cluster.put();
                 }
-            }
-            for (Cluster cluster : clusters) {
                 cluster.last.endRun(run > 0);
             }
+            return cluster.last;
         }
     }
 
-    private Row row(String key, Cluster signed, Cluster unsigned) {
-        double ratio =
-                signed.last.millis(50).median() / unsigned.last.millis(50).median();
+    private Row row(String key, Latencies signed, Latencies unsigned) {
+        double ratio = signed.millis(50).median() / unsigned.millis(50).median();
         return new Row(
                 String.format(Locale.ROOT, "%d nodes with TLS, put to the last listener, signed with %s", size, key),
-                signed.last.summary() + ", ratio " + Spread.text(ratio, "%.2f"),
-                "without signatures " + unsigned.last.summary());
+                signed.summary() + ", ratio " + Spread.text(ratio, "%.2f"),
+                "without signatures " + unsigned.summary());
     }
 
     /** Three voters and their followers. Probes go by datagrams, or each node would connect to every other. */
