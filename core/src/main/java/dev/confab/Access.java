@@ -91,7 +91,7 @@ public final class Access {
      */
     public CompletableFuture<Outcome> enforce() {
         return context.answer(by -> permissions
-                .requireEqualVoters(context.deadline())
+                .requireSameVoterOptions(context.deadline())
                 .thenCompose(equal -> write(by, Grants.setMode(AccessMode.ENFORCING))));
     }
 
@@ -130,7 +130,7 @@ public final class Access {
     }
 
     private CompletableFuture<Outcome> write(Requester by, Command command) {
-        return permissions.ifSupported(context.deadline(), () -> node.write(by, command, context.deadline()));
+        return permissions.requireGrantRules(context.deadline(), () -> node.write(by, command, context.deadline()));
     }
 
     @Override

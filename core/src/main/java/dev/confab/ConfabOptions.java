@@ -273,11 +273,6 @@ public final class ConfabOptions {
             return tokens(TokenIssuer.of(issuer, audience, keys));
         }
 
-        /** As {@link #tokens(TokenIssuer)} with {@link TokenIssuer#of(String, String, URI)}: the keys are at an HTTPS address. */
-        public Builder tokens(String issuer, String audience, URI keys) {
-            return tokens(TokenIssuer.of(issuer, audience, keys));
-        }
-
         /** As {@link #tokens(TokenIssuer)} with {@link TokenIssuer#of(String, String, Path)}: the keys are in a file. */
         public Builder tokens(String issuer, String audience, Path keys) {
             return tokens(TokenIssuer.of(issuer, audience, keys));

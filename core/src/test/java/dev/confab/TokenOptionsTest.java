@@ -20,7 +20,7 @@ final class TokenOptionsTest {
     void shouldGiveTheNodeEachIssuer() {
         ConfabOptions options = ConfabOptions.builder()
                 .tls(TestAuthority.tls("voter").voters("voter"))
-                .tokens("https://staff.example", "confab", URI.create("https://staff.example/keys"))
+                .tokens("https://staff.example", "confab", "https://staff.example/keys")
                 .tokens(CI.named("ci"))
                 .build();
 

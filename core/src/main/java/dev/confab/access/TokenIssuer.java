@@ -54,7 +54,15 @@ public final class TokenIssuer {
      * @param audience what the claim {@code aud} must be or contain, so that tokens for other services are refused
      * @param keys the HTTPS address of its JSON Web Key Set, which OpenID Connect calls {@code jwks_uri}
      */
-    public static TokenIssuer of(String issuer, String audience, URI keys) {
+    public static TokenIssuer of(String issuer, String audience, String keys) {
+        try {
+            return ofAddress(issuer, audience, new URI(keys));
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(KEYS_EXPECTED + ", but is no address: " + e.getReason());
+        }
+    }
+
+    private static TokenIssuer ofAddress(String issuer, String audience, URI keys) {
         if (keys.getRawAuthority() != null && keys.getRawAuthority().contains("@")) {
             throw new IllegalArgumentException(KEYS_EXPECTED + ", but has a user or password; leave them out");
         }
@@ -64,16 +72,7 @@ public final class TokenIssuer {
         return new TokenIssuer(issuer, audience, keys, "groups", null, null);
     }
 
-    /** As {@link #of(String, String, URI)}. */
-    public static TokenIssuer of(String issuer, String audience, String keys) {
-        try {
-            return of(issuer, audience, new URI(keys));
-        } catch (URISyntaxException e) {
-            throw new IllegalArgumentException(KEYS_EXPECTED + ", but is no address: " + e.getReason());
-        }
-    }
-
-    /** As {@link #of(String, String, URI)}, with the key set in a file. It is checked at the start and may be replaced without a restart. */
+    /** As {@link #of(String, String, String)}, with the key set in a file. It is checked at the start and may be replaced without a restart. */
     public static TokenIssuer of(String issuer, String audience, Path keys) {
         return new TokenIssuer(issuer, audience, keys.toUri(), "groups", null, null);
     }

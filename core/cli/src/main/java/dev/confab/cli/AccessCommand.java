@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         footer = {"", "Example:", "  confab access --in prod/acme"})
 final class AccessCommand extends ClusterCommand {
 
-    /** No argument, or a mistyped {@code access enfroce} would succeed. */
+    /** An option, not an argument, so that a mistyped subcommand fails. */
     @Option(names = "--in", paramLabel = "PATH", description = "Only the grants that apply in or below this namespace.")
     private String path = Grant.EVERYTHING;
 

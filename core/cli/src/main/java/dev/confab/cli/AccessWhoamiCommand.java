@@ -18,16 +18,13 @@ final class AccessWhoamiCommand extends WriteCommand {
     @Override
     Report run(Confab confab, Author author) {
         Access access = author.access();
-        List<String> principals = await(access.principals()).stream()
-                .filter(principal -> !principal.isEmpty())
-                .toList();
+        List<String> principals = await(access.principals());
         if (principals.isEmpty()) {
             throw new RefusedException("the leader cannot tell who you are: that needs TLS");
         }
         String principal = principals.get(0);
         AccessExplainCommand.warnIfVotersAreUnknown(program(), principal);
-        boolean isVoter = principal.startsWith("cert:")
-                && access.explain(principal, Grant.EVERYTHING).isVoter();
+        boolean isVoter = access.explain(principal, Grant.EVERYTHING).isVoter();
         List<Grant> grants = access.grants().stream()
                 .filter(grant -> principals.contains(grant.principal()))
                 .toList();

@@ -139,7 +139,7 @@ public final class NodeHealth implements Steppable {
                         problems.addAll(failures.ofThisNode());
                     }
                     problems.addAll(failures.ofPeers());
-                    voterLifecycle.unusedSeat().ifPresent(problems::add);
+                    voterLifecycle.blockedVoter().ifPresent(problems::add);
                     problems.addAll(certificateProblems.texts(readiness.isReady()));
                 });
         return problems;

@@ -30,12 +30,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of a node that talk to others: transport, gossip and the route to the leader. It hears nobody before {@link #open}. Thread-safe. */
+/** The parts of a node that talk to others: transport, gossip and the route to the leader. It receives no messages before {@link #open}. Thread-safe. */
 final class Networking {
 
     private static final Duration DISCOVERY_INTERVAL = Duration.ofSeconds(5);
 
-    /** If only voters take writes, a node asks the likeliest in turn. Each that has no voter's certificate makes room for the next. */
+    /** How many likely voters are tried in turn for a write while the leader is unknown. */
     private static final int LIKELY_VOTERS = 7;
 
     final Transport transport;
@@ -118,7 +118,7 @@ final class Networking {
                 mayVote);
     }
 
-    /** Begins to hear others. */
+    /** Begins to receive messages. */
     void open() {
         gossip.open();
     }

@@ -77,16 +77,16 @@ public final class Permissions {
     }
 
     public CompletableFuture<List<String>> principals(BearerToken token, Duration deadline) {
-        return whenSupported(deadline, () -> leader.principals(token));
+        return afterSync(deadline, () -> leader.principals(token));
     }
 
     public CompletableFuture<List<Denial>> denials(Duration deadline) {
-        return whenSupported(deadline, leader::denials);
+        return afterSync(deadline, leader::denials);
     }
 
     /** Returns a future that fails with an {@link IllegalStateException} unless all voters answer and have the same options. */
-    public CompletableFuture<Void> requireEqualVoters(Duration deadline) {
-        return whenSupported(deadline, leader::objectionsToEnforcing).thenAccept(objections -> {
+    public CompletableFuture<Void> requireSameVoterOptions(Duration deadline) {
+        return afterSync(deadline, leader::objectionsToEnforcing).thenAccept(objections -> {
             if (!objections.isEmpty()) {
                 throw new IllegalStateException("the mode stays as it is: " + String.join("; ", objections)
                         + ". Correct or start them, or take their votes, and try again");
@@ -95,11 +95,11 @@ public final class Permissions {
     }
 
     /** Makes the call if the cluster's rules have grants; asks the leader only if they have none as far as this node knows. */
-    public <T> CompletableFuture<T> ifSupported(Duration deadline, Supplier<CompletableFuture<T>> call) {
-        return rules() >= Rules.GRANTS ? call.get() : whenSupported(deadline, call);
+    public <T> CompletableFuture<T> requireGrantRules(Duration deadline, Supplier<CompletableFuture<T>> call) {
+        return rules() >= Rules.GRANTS ? call.get() : afterSync(deadline, call);
     }
 
-    private <T> CompletableFuture<T> whenSupported(Duration deadline, Supplier<CompletableFuture<T>> call) {
+    private <T> CompletableFuture<T> afterSync(Duration deadline, Supplier<CompletableFuture<T>> call) {
         return pending.of(writer.write(context.options().node().name(), "", new Command.Sync(), deadline)
                 .thenCompose(synced -> rules() >= Rules.GRANTS
                         ? call.get()

@@ -40,7 +40,7 @@ final class ProposalGate {
             boolean isLeaders = caller.role() == Caller.Role.LEADER;
             if (state.settings().version() >= Rules.GRANTS || (isLeaders && followsRecovery(state, items))) {
                 stateMachine.requireReadable(items);
-                return proposer.propose(CallerCodec.encode(Grants.of(state).withoutIdleGroups(caller)), bytes);
+                return proposer.propose(CallerCodec.encode(Grants.of(state).withGrantedGroupsOnly(caller)), bytes);
             }
             List<Answer> refused = isLeaders ? List.of() : refused(state, caller, items);
             if (!refused.isEmpty()) {

@@ -52,7 +52,7 @@ final class Readers {
         }
     }
 
-    /** Whether it remembers the word of a node that may no longer take part. */
+    /** Whether it holds a report of a node that has lost {@code READ}. */
     boolean isStale(RolloutAccess access) {
         return !sources.stream().allMatch(access::permits);
     }

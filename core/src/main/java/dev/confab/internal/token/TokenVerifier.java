@@ -1,5 +1,7 @@
 package dev.confab.internal.token;
 
+import dev.confab.internal.state.codec.Sha256;
+import dev.confab.internal.concurrent.Failures;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.benmanes.caffeine.cache.Cache;
@@ -166,8 +168,7 @@ public final class TokenVerifier implements AutoCloseable {
 
     /** Drops the message and the cause of an unexpected failure, since they may quote the token. */
     private static InvalidTokenException refusal(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Failures.unwrap(failure);
         return cause instanceof InvalidTokenException refusal
                 ? refusal
                 : new InvalidTokenException(
@@ -175,11 +176,7 @@ public final class TokenVerifier implements AutoCloseable {
     }
 
     private static String hash(String token) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(token.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JVM has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Sha256.digest().digest(token.getBytes(UTF_8)));
     }
 
     private static void requireLibrary() {

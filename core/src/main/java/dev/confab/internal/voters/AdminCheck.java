@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * On the leader: checks that whoever asks for other voters, another leader or newer rules has {@code ADMIN} on everything. These requests
- * are no commands. So it proposes a change of no limit in the caller's name, which needs the same right: the voters then order the check
+ * are no commands. So it proposes an empty {@code ChangeLimits} in the caller's name, which needs the same right: the voters then order the check
  * with revocations, and observe and audit it like any write. Thread-safe.
  */
 final class AdminCheck {

@@ -37,7 +37,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
     private final VoterChangeNotifier voterChangeNotifier;
     private final LocalLedger own;
     private final ReleaseCheck releaseCheck;
-    private final UnusedSeat unusedSeat;
+    private final BlockedVoter blockedVoter;
     private boolean wasOutdated;
     private volatile @Nullable String notice;
     private volatile @Nullable FoundingRecord missedBy;
@@ -50,7 +50,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         this.voterChangeNotifier = voterChangeNotifier;
         this.own = new LocalLedger(context, commitPublisher);
         this.releaseCheck = new ReleaseCheck(context.replica(), context.peerProgress());
-        this.unusedSeat = new UnusedSeat(context.options().node(), this::askWhoVotes);
+        this.blockedVoter = new BlockedVoter(context.options().node(), this::askWhoVotes);
         context.peerProgress().believeOnly(context.transport().voters());
         DataDirectory directory = context.directory();
         if (directory != null && directory.failure().isPresent()) {
@@ -93,9 +93,9 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
     }
 
     /** Says that the voters count on this node, whose certificate keeps it from voting. Thread-safe. */
-    public Optional<String> unusedSeat() {
+    public Optional<String> blockedVoter() {
         return certificateObjection()
-                .filter(why -> unusedSeat.isCountedOn())
+                .filter(why -> blockedVoter.isStillListedAsVoter())
                 .map(why -> "the cluster lacks this node's vote: to vote, " + why);
     }
 
@@ -216,7 +216,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
             return;
         }
         if (certificateObjection().isPresent()) {
-            leaveSeatUnused();
+            withholdVote();
             return;
         }
         List<VoterId> founders = VoterId.founders(record);
@@ -227,9 +227,9 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         });
     }
 
-    private void leaveSeatUnused() {
+    private void withholdVote() {
         leave();
-        unusedSeat.begin(System.nanoTime());
+        blockedVoter.begin(System.nanoTime());
         certificateObjection()
                 .ifPresent(why -> log.warn("[{}] follows without a vote: to vote, {}", self().node(), why));
     }
@@ -239,14 +239,14 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         FoundingRecord record = directory.identity().founding();
         boolean mayVote = certificateObjection().isEmpty();
         if (!mayVote && ledger() != null) {
-            leaveSeatUnused();
-        } else if (mayVote && unusedSeat.isCountedOn() && !own.isClosing() && record != null) {
-            unusedSeat.end();
+            withholdVote();
+        } else if (mayVote && blockedVoter.isStillListedAsVoter() && !own.isClosing() && record != null) {
+            blockedVoter.end();
             if (ledger() == null) {
                 startVoting(record);
             }
         }
-        unusedSeat.onTick(System.nanoTime());
+        blockedVoter.onTick(System.nanoTime());
     }
 
     /**
@@ -371,7 +371,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
 
     @Override
     public long nanosUntilDue() {
-        return unusedSeat.nanosUntilDue(System.nanoTime());
+        return blockedVoter.nanosUntilDue(System.nanoTime());
     }
 
     private void stepAside(DataDirectory directory) {

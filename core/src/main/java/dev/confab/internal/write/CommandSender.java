@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries a node's commands to the leader, whoever that is: those that wait while one batch is under way travel together as
  * the next (group commit). One batch is under way at a time, so a node's commands are carried out in the order in which they
- * were given; only a token whose issuer is slow lets those without a token pass. A batch that is lost is sent again, the same to the letter, until the deadline of each command. A deadline does not run while
+ * were given, except that commands without a token may overtake those whose token is still being verified. A batch that is lost is sent again, the same to the letter, until the deadline of each command. A deadline does not run while
  * the leader answers commands that came before: a burst is slowed down, and does not fail. Thread-safe; stepped by {@link #onTick}.
  */
 public final class CommandSender implements Steppable {

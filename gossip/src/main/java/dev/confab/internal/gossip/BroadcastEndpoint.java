@@ -185,23 +185,18 @@ final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results
     private void send(OutgoingBroadcast out, Hello cause) {
         BroadcastMessage content =
                 out.message() instanceof BroadcastMessage.Signed signed ? signed.message() : out.message();
-        boolean isTakenAtItsWord = content instanceof BroadcastMessage.Answer
+        boolean usesAdvertisedAddress = content instanceof BroadcastMessage.Answer
                 || gossipMessenger.voters().believes(cause);
         send(out, peer -> {
             Optional<Address> said = Optional.of(cause.advertised()).filter(any -> peer.equals(cause.node()));
-            return isTakenAtItsWord
-                    ? said.or(() -> addressOf(peer))
-                    : addressOf(peer).or(() -> said);
+            return usesAdvertisedAddress
+                    ? said.or(() -> membership.addressOf(peer))
+                    : membership.addressOf(peer).or(() -> said);
         });
     }
 
-    /** Anybody can gossip a wrong address for a voter, so what the voter itself said counts first. */
-    private Optional<Address> addressOf(PeerId peer) {
-        return gossipMessenger.connected().voter(peer).map(Hello::advertised).or(() -> membership.addressOf(peer));
-    }
-
     private void send(OutgoingBroadcast out) {
-        send(out, this::addressOf);
+        send(out, membership::addressOf);
     }
 
     private void send(OutgoingBroadcast out, Function<PeerId, Optional<Address>> addresses) {

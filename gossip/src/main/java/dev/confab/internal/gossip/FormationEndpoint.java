@@ -86,13 +86,13 @@ final class FormationEndpoint {
         gossipMessenger
                 .sendTellingRefusal(out.to(), MESSAGES, FormationCodec.encode(out.message()))
                 .whenComplete((sent, failure) -> {
-                    String reason = failure == null ? disbelief(out.to()) : FailureText.describe(failure);
+                    String reason = failure == null ? whyNotBelieved(out.to()) : FailureText.describe(failure);
                     gossipMessenger.run(() -> formation.onSent(out.to(), reason));
                 });
     }
 
     /** Why the answer from that address will not count; null if it will. */
-    private @Nullable String disbelief(Address asked) {
+    private @Nullable String whyNotBelieved(Address asked) {
         VoterNames voters = gossipMessenger.voters();
         return gossipMessenger
                 .peerAt(asked)

@@ -53,7 +53,7 @@ public final class VoterFinder implements Steppable {
         this.messenger = messenger;
     }
 
-    /** Begins to hear others. Call it once. */
+    /** Begins to receive messages. Call it once. */
     void open() {
         messenger.hear(SUBJECT, VoterHints::decode, this::onMessage);
         if (transport.voters().isSet()) {
@@ -121,22 +121,22 @@ public final class VoterFinder implements Steppable {
         pauseNanos = Math.min(PAUSE_MAX.toNanos(), Math.max(PAUSE_MIN.toNanos(), 2 * pauseNanos));
         awaited.clear();
         toDial.clear();
-        some(transport.connected().all().stream().map(Hello::advertised)).forEach(this::askForHints);
-        some(claimingToVote().filter(this::isUntried).map(Member::address)).forEach(this::askForHints);
+        nextFew(transport.connected().all().stream().map(Hello::advertised)).forEach(this::askForHints);
+        nextFew(claimingToVote().filter(this::isUntried).map(Member::address)).forEach(this::askForHints);
         if (pauseNanos > PAUSE_MIN.toNanos() && pauseNanos < PAUSE_MAX.toNanos()) {
-            some(membership.peers().stream().filter(this::isUntried).map(Member::address))
+            nextFew(membership.peers().stream().filter(this::isUntried).map(Member::address))
                     .forEach(this::askForHints);
         }
     }
 
-    /** Others in each round. */
-    private List<Address> some(Stream<Address> addresses) {
+    /** Returns up to {@link #FANOUT} of the addresses, other ones in each round. */
+    private List<Address> nextFew(Stream<Address> addresses) {
         List<Address> all = addresses.toList();
-        List<Address> some = new ArrayList<>();
+        List<Address> few = new ArrayList<>();
         for (int i = 0; i < Math.min(FANOUT, all.size()); i++) {
-            some.add(all.get(Math.floorMod(round * FANOUT + i, all.size())));
+            few.add(all.get(Math.floorMod(round * FANOUT + i, all.size())));
         }
-        return some;
+        return few;
     }
 
     private void askForHints(Address peer) {

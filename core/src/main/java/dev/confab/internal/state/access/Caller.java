@@ -41,9 +41,9 @@ public record Caller(Role role, String principal, List<String> groups) {
         return principal.startsWith("cert:");
     }
 
-    /** The principal and its groups. */
-    public List<String> principals() {
-        return Stream.concat(Stream.of(principal), groups.stream()).toList();
+    /** The principal and its groups; empty if nothing is proven. */
+public List<String> principals() {
+return principal.isEmpty() ? List.of() : Stream.concat(Stream.of(principal), groups.stream()).toList();
     }
 
     /** A node that sent no token. */

@@ -120,7 +120,7 @@ public final class Grants {
     }
 
     /** Returns the caller with those of its groups that have a grant, sorted. Goes through all namespaces if it has groups. */
-    public Caller withoutIdleGroups(Caller caller) {
+    public Caller withGrantedGroupsOnly(Caller caller) {
         if (caller.groups().isEmpty()) {
             return caller;
         }

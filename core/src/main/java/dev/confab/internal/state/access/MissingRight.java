@@ -26,11 +26,6 @@ public record MissingRight(String principal, String namespace, Right right) {
         namespace = new Violation(namespace, "", "", "", "").namespace();
     }
 
-    /** For what needs {@link Right#ADMIN} on everything. */
-    public static MissingRight toAdminister(Caller caller) {
-        return new MissingRight(caller.principal(), Grant.EVERYTHING, Right.ADMIN);
-    }
-
     /** Returns what that decision denies; empty if it is no denial. */
     public static Optional<MissingRight> in(Decision decision) {
         if (!(decision instanceof Decision.Invalid invalid)

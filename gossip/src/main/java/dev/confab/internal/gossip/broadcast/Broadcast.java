@@ -143,18 +143,18 @@ public final class Broadcast {
         } else {
             Objects.requireNonNull(followers).onMessage(from, message, nowNanos);
         }
-        return goOn(out, nowNanos);
+        return forwardAndPull(out, nowNanos);
     }
 
     /** Takes the result of {@link VoterTrust#sign}: null if signing failed. */
     public List<OutgoingBroadcast> onSigned(byte @Nullable [] signature, long nowNanos) {
-        return goOn(new ArrayList<>(pusher.onSigned(signature, nowNanos)), nowNanos);
+        return forwardAndPull(new ArrayList<>(pusher.onSigned(signature, nowNanos)), nowNanos);
     }
 
     /** Takes the result of {@link VoterTrust#verify}. */
     public List<OutgoingBroadcast> onVerified(boolean isValid, long nowNanos) {
         Objects.requireNonNull(followers).onVerified(isValid, nowNanos);
-        return goOn(new ArrayList<>(), nowNanos);
+        return forwardAndPull(new ArrayList<>(), nowNanos);
     }
 
     /** A message to the peer could not be sent, as when too much waits for it: it is told heads only, and not waited for. */
@@ -214,7 +214,7 @@ public final class Broadcast {
     }
 
     /** Adds what can be forwarded by now, and the next pull. */
-    private List<OutgoingBroadcast> goOn(List<OutgoingBroadcast> out, long nowNanos) {
+    private List<OutgoingBroadcast> forwardAndPull(List<OutgoingBroadcast> out, long nowNanos) {
         out.addAll(broughtOn(nowNanos));
         out.addAll(puller.pullIfBehind(nowNanos));
         return out;
@@ -223,7 +223,7 @@ public final class Broadcast {
     /** Whatever this node can vouch for by now goes to its share of the peers. */
     private List<OutgoingBroadcast> broughtOn(long nowNanos) {
         if (followers != null) {
-            followers.forwardOwed();
+            followers.forwardPending();
         }
         entryReceiver.drain();
         return pusher.push(nowNanos);

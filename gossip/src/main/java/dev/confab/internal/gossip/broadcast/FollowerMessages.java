@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 final class FollowerMessages {
 
     /** The revisions of a push that could not be applied. They are forwarded when they have been pulled. */
-    private record Owed(ForwardScope scope, long after, long upTo) {}
+    private record PendingForward(ForwardScope scope, long after, long upTo) {}
 
     private final EntryReceiver receiver;
     private final Puller puller;
     private final RecentSignatures signatures;
     private final VerificationQueue unverified;
-    private @Nullable Owed owed;
+    private @Nullable PendingForward pending;
 
     FollowerMessages(EntryReceiver receiver, Puller puller, RecentSignatures signatures, VerificationQueue unverified) {
         this.receiver = receiver;
@@ -35,9 +35,9 @@ final class FollowerMessages {
     /** Takes a push, or an answer to a pull. */
     void onMessage(Sender from, BroadcastMessage message, long nowNanos) {
         if (!(message instanceof Signed signed)) {
-            conclude(from, message, false, nowNanos);
+            forwardOrPull(from, message, false, nowNanos);
         } else if (!isOfOwnEpoch(signed.message().lastHead()) || !unverified.offer(from, signed)) {
-            conclude(from, signed.message(), false, nowNanos);
+            forwardOrPull(from, signed.message(), false, nowNanos);
         }
     }
 
@@ -52,15 +52,15 @@ final class FollowerMessages {
         }
         boolean isAfterGap =
                 message.entries().get(0).revision() - 1 > receiver.head().revision();
-        conclude(verified.from(), message, isValid && isAfterGap, nowNanos);
+        forwardOrPull(verified.from(), message, isValid && isAfterGap, nowNanos);
     }
 
     /** Forwards what has arrived of a push that could not be applied. */
-    void forwardOwed() {
+    void forwardPending() {
         long revision = receiver.head().revision();
-        if (owed != null && revision > owed.after()) {
-            receiver.forwardOwn(owed.scope(), owed.after(), revision);
-            owed = revision < owed.upTo() ? new Owed(owed.scope(), revision, owed.upTo()) : null;
+        if (pending != null && revision > pending.after()) {
+            receiver.forwardOwn(pending.scope(), pending.after(), revision);
+            pending = revision < pending.upTo() ? new PendingForward(pending.scope(), revision, pending.upTo()) : null;
         }
     }
 
@@ -84,7 +84,7 @@ final class FollowerMessages {
         }
     }
 
-    private void conclude(Sender from, BroadcastMessage message, boolean mayHaveSignature, long nowNanos) {
+    private void forwardOrPull(Sender from, BroadcastMessage message, boolean mayHaveSignature, long nowNanos) {
         if (message instanceof Answer answer) {
             puller.onFollowerAnswered(from.node(), answer.request());
         } else if (message instanceof Push push && !push.entries().isEmpty()) {
@@ -105,7 +105,7 @@ final class FollowerMessages {
         if (upTo <= revision) {
             receiver.forwardOwn(push.forwardScope(), after, upTo);
         } else {
-            owed = new Owed(push.forwardScope(), Math.min(after, revision), upTo);
+            pending = new PendingForward(push.forwardScope(), Math.min(after, revision), upTo);
         }
     }
 }

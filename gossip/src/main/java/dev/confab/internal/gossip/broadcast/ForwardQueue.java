@@ -10,7 +10,7 @@ import java.util.List;
  */
 final class ForwardQueue {
 
-    /** Entries with one way. */
+    /** Entries with the same forward scope. */
     record Batch(ForwardScope forwardScope, List<Entry> entries) {
 
         Head lastHead() {

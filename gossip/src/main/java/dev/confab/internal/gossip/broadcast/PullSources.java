@@ -29,7 +29,7 @@ final class PullSources {
     private final BroadcastOptions options;
 
     /** The peers that are worth asking about their own claim, and how long to wait for each. */
-    private final Map<PeerId, Long> provers = new LinkedHashMap<>();
+    private final Map<PeerId, Long> timeoutNanosByPeer = new LinkedHashMap<>();
 
     /** The candidates that have not answered as voters since they were asked, the least recently asked first. */
     private final Set<PeerId> silent = new LinkedHashSet<>();
@@ -56,7 +56,7 @@ final class PullSources {
         if (mayHaveSignature) {
             addProver(peer, options.retryNanos());
         } else {
-            provers.remove(peer);
+            timeoutNanosByPeer.remove(peer);
         }
     }
 
@@ -81,7 +81,7 @@ final class PullSources {
         claim = ahead;
         askedInRound.clear();
         wasVoterBusy = false;
-        Long patienceNanos = provers.get(ahead.peer());
+        Long patienceNanos = timeoutNanosByPeer.get(ahead.peer());
         return patienceNanos == null
                 ? nextVoter(ahead, nowNanos)
                 : Optional.of(new Source(ahead.peer(), patienceNanos));
@@ -115,8 +115,8 @@ final class PullSources {
     }
 
     private void addProver(PeerId peer, long patienceNanos) {
-        provers.remove(peer);
-        provers.put(peer, patienceNanos);
-        BoundedSets.trim(provers.keySet(), options.peersMax());
+        timeoutNanosByPeer.remove(peer);
+        timeoutNanosByPeer.put(peer, patienceNanos);
+        BoundedSets.trim(timeoutNanosByPeer.keySet(), options.peersMax());
     }
 }

@@ -88,9 +88,9 @@ final class Pusher {
         if (trust == null || !signatures.has(batch.lastHead())) {
             return List.of(new OutgoingBroadcast(share.to(), push));
         }
-        Map<Boolean, List<PeerId>> byWish =
+        Map<Boolean, List<PeerId>> byWantsSignatures =
                 share.to().stream().collect(Collectors.partitioningBy(trust::wantsSignatures));
-        return byWish.entrySet().stream()
+        return byWantsSignatures.entrySet().stream()
                 .filter(group -> !group.getValue().isEmpty())
                 .map(group ->
                         new OutgoingBroadcast(group.getValue(), group.getKey() ? signatures.attachTo(push) : push))

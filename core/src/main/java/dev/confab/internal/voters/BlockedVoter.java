@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 
 /**
  * Whether the voters still count on a node that has a voter's files and may not use them. It cannot open its ledger to find out, so it asks
- * until they say that they do not. Confined to the node loop, but for {@link #isCountedOn}.
+ * until they say that they do not. Confined to the node loop, but for {@link #isStillListedAsVoter}.
  */
-final class UnusedSeat {
+final class BlockedVoter {
 
     static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -19,26 +19,26 @@ final class UnusedSeat {
     private final Supplier<CompletableFuture<List<String>>> askWhoVotes;
     private CompletableFuture<?> question = CompletableFuture.completedFuture(null);
     private long nextNanos;
-    private volatile boolean isCountedOn;
+    private volatile boolean isStillListedAsVoter;
 
     /** @param askWhoVotes a future of the voters' names, empty if nobody knows them */
-    UnusedSeat(PeerId self, Supplier<CompletableFuture<List<String>>> askWhoVotes) {
+    BlockedVoter(PeerId self, Supplier<CompletableFuture<List<String>>> askWhoVotes) {
         this.self = self;
         this.askWhoVotes = askWhoVotes;
     }
 
     void begin(long nowNanos) {
-        isCountedOn = true;
+        isStillListedAsVoter = true;
         nextNanos = nowNanos;
     }
 
     void end() {
-        isCountedOn = false;
+        isStillListedAsVoter = false;
     }
 
     /** Thread-safe. */
-    boolean isCountedOn() {
-        return isCountedOn;
+    boolean isStillListedAsVoter() {
+        return isStillListedAsVoter;
     }
 
     void onTick(long nowNanos) {
@@ -56,6 +56,6 @@ final class UnusedSeat {
     }
 
     long nanosUntilDue(long nowNanos) {
-        return isCountedOn ? nextNanos - nowNanos : Steppable.NEVER;
+        return isStillListedAsVoter ? nextNanos - nowNanos : Steppable.NEVER;
     }
 }
