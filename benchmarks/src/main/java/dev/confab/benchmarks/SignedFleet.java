@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What signatures cost: from a put on the leader to the last listener of real nodes with TLS in one JVM, one put at a time. One cluster
@@ -19,7 +20,7 @@ import java.util.UUID;
 final class SignedFleet implements Harness {
 
     private static final String EC = "-keyalg EC -groupname secp256r1";
-    private static final int JOINING_TOGETHER = 10;
+    private static final int JOINING_PER_PUT = 3;
 
     private final int size;
 
@@ -46,7 +47,8 @@ final class SignedFleet implements Harness {
         try (Cluster cluster = new Cluster(voterTls, followerTls)) {
             cluster.grow(size);
             for (int run = 0; run <= scale.runs(); run++) {
-                long endNanos = System.nanoTime() + (run == 0 ? 3 : 1) * scale.span().toNanos();
+                long endNanos =
+                        System.nanoTime() + (run == 0 ? 3 : 1) * scale.span().toNanos();
                 while (System.nanoTime() - endNanos < 0) {
                     cluster.put();
                 }
@@ -82,10 +84,12 @@ final class SignedFleet implements Harness {
             this.followerTls = followerTls;
         }
 
+        /** Writes while it grows: the first push opens the links of the tree, and all their handshakes at once overload a small machine. */
         void grow(int size) throws InterruptedException {
             List<Confab> all = new ArrayList<>(voters.nodes());
             List<String> seeds =
                     all.stream().map(node -> node.status().address()).toList();
+            all.forEach(this::listen);
             while (all.size() < size) {
                 ConfabOptions.Builder options =
                         ConfabOptions.builder().cluster("bench").node("guest-" + all.size());
@@ -93,24 +97,28 @@ final class SignedFleet implements Harness {
                         options.seeds(seeds).tls(followerTls).secret(secret).build());
                 followers.add(follower);
                 all.add(follower);
-                if (all.size() % JOINING_TOGETHER == 0) {
-                    all.forEach(node -> node.awaitReady(LocalCluster.PATIENCE));
+                listen(follower);
+                if (all.size() % JOINING_PER_PUT == 0) {
+                    put();
                 }
             }
             RealFleet.awaitPeers(all);
-            for (Confab node : all) {
-                node.awaitReady(LocalCluster.PATIENCE)
-                        .map(LocalCluster.NAMESPACE)
-                        .listen(Watch.namespace(), event -> flights.told(event, last));
-            }
         }
 
+        private void listen(Confab node) {
+            node.awaitReady(LocalCluster.PATIENCE)
+                    .map(LocalCluster.NAMESPACE)
+                    .listen(Watch.namespace(), event -> flights.told(event, last));
+        }
+
+        /** Then rests for as long as the put took, so that the nodes find time to answer probes. */
         void put() throws InterruptedException {
             String value = Data.value(number++);
             Flights.Flight flight = flights.begin(value, voters.nodes().size() + followers.size());
             voters.leader().map(LocalCluster.NAMESPACE).put("key", value).join();
             flight.all().countDown();
             flights.requireAllArrived();
+            TimeUnit.NANOSECONDS.sleep(System.nanoTime() - flight.startNanos());
         }
 
         @Override
