@@ -17,7 +17,6 @@ import dev.confab.internal.state.Limits;
 import dev.confab.internal.statuspage.PageOptions;
 import dev.confab.model.Limit;
 import java.net.InetAddress;
-import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.confab.access.TokenIssuer;
 import dev.confab.testing.TestAuthority;
-import java.net.URI;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,10 +82,11 @@ final class TokenOptionsTest {
     @Test
     void shouldRefuseOptionsThatCouldNeverMatchOrHaveNoEffect() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> TokenIssuer.of("https://ci.example\n", "confab", CI.keys()))
+                .isThrownBy(() -> TokenIssuer.of(
+                        "https://ci.example\n", "confab", CI.keys().toString()))
                 .withMessageEndingWith("was \"https://ci.example\\n\"");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> TokenIssuer.of(CI.issuer(), "", CI.keys()))
+                .isThrownBy(() -> TokenIssuer.of(CI.issuer(), "", CI.keys().toString()))
                 .withMessageStartingWith("audience must");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> STAFF.trusting(Path.of("ca.pem")))

@@ -35,7 +35,8 @@ final class AccessExamplesTest {
     private static void grant(Confab confab) {
         Access access = confab.access(); // on a voter
         access.grant("group:acme-ops", "prod/acme", Right.ADMIN).join();
-        access.grant("cert:orders.acme.example", "prod/acme/orders", Right.WRITE).join();
+        access.grant("cert:orders.acme.example", "prod/acme/orders", Right.WRITE)
+                .join();
         access.observe().join(); // allows everything, and counts what would be denied
         access.denials().join().forEach(System.out::println);
         access.enforce().join();
@@ -53,13 +54,18 @@ final class AccessExamplesTest {
     void shouldGrantAndWriteWithAToken(@TempDir Path home) {
         String voter = TestAuthority.VOTER;
         TestIssuer ci = new TestIssuer(home, "https://ci.acme.example");
-        ConfabOptions.Builder options = ConfabOptions.builder().tls(tls(TestAuthority.certificate(voter), TestAuthority.key(voter), TestAuthority.authority()));
+        ConfabOptions.Builder options = ConfabOptions.builder()
+                .tls(tls(TestAuthority.certificate(voter), TestAuthority.key(voter), TestAuthority.authority()));
         tokens(options, Path.of(ci.options().keys()));
 
-        try (Confab confab = Confab.start(options.writeDeadline(TestCluster.PATIENCE).build()).awaitReady(TestCluster.PATIENCE)) {
-            assertThat(Printed.by(() -> grant(confab))).contains("user:bob has no right of its own", "ADMIN on prod/acme for group:acme-ops");
+        try (Confab confab = Confab.start(
+                        options.writeDeadline(TestCluster.PATIENCE).build())
+                .awaitReady(TestCluster.PATIENCE)) {
+            assertThat(Printed.by(() -> grant(confab)))
+                    .contains("user:bob has no right of its own", "ADMIN on prod/acme for group:acme-ops");
             confab.access().grant("user@ci:deploy", "prod", Right.WRITE).join();
-            assertThat(Printed.by(() -> write(confab, () -> ci.token("deploy")))).contains("[user@ci:deploy]");
+            assertThat(Printed.by(() -> write(confab, () -> ci.token("deploy"))))
+                    .contains("[user@ci:deploy]");
         }
     }
 }

@@ -21,6 +21,7 @@ final class GrantTextsTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS) // it has no sh
+    @SuppressWarnings("OrphanedFormatString") // the shell's printf
     void shouldSuggestACommandThatAShellReadsAsExactlyThatGrant(@TempDir Path home) throws Exception {
         Random random = new Random(SEED);
         StringBuilder script = new StringBuilder("confab() { printf '%s\\n' \"$@\"; }\n");

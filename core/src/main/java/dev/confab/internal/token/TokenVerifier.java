@@ -1,7 +1,5 @@
 package dev.confab.internal.token;
 
-import dev.confab.internal.state.codec.Sha256;
-import dev.confab.internal.concurrent.Failures;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.benmanes.caffeine.cache.Cache;
@@ -10,10 +8,10 @@ import dev.confab.access.InvalidTokenException;
 import dev.confab.access.TokenIssuer;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.DetachedThreads;
+import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.state.codec.Sha256;
 import dev.confab.internal.text.Escapes;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -91,6 +88,7 @@ public final class TokenVerifier implements AutoCloseable {
      * Returns who holds the token, at once if that is cached. Never blocks; nor must what depends on the future. It fails only with an {@link
      * InvalidTokenException}, which is not wrapped.
      */
+    @SuppressWarnings("FutureReturnValueIgnored") // each outcome completes the result
     public CompletableFuture<Caller> verify(String token) {
         if (issuers.isEmpty()) {
             return refused("the leader accepts no tokens; set tokens(issuer, audience, keys) on all voters");
@@ -104,7 +102,7 @@ public final class TokenVerifier implements AutoCloseable {
         }
         try {
             CompletableFuture<Caller> result = new CompletableFuture<>();
-            var unused = CompletableFuture.supplyAsync(() -> check(token, hash), executor)
+            CompletableFuture.supplyAsync(() -> check(token, hash), executor)
                     .thenCompose(Function.identity())
                     .handle((caller, failure) ->
                             failure == null ? result.complete(caller) : result.completeExceptionally(refusal(failure)));

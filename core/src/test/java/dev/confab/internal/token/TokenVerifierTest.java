@@ -258,9 +258,11 @@ final class TokenVerifierTest {
                         description(ci, issuer),
                         description(ci.named("build")),
                         description(ci.groupsClaim("roles")),
-                        description(TokenIssuer.of(ISSUER, "confab", ci.keys()).named("ci")),
+                        description(TokenIssuer.of(ISSUER, "confab", ci.keys().toString())
+                                .named("ci")),
                         description(
-                                TokenIssuer.of(ci.issuer(), "other", ci.keys()).named("ci")),
+                                TokenIssuer.of(ci.issuer(), "other", ci.keys().toString())
+                                        .named("ci")),
                         description(TokenIssuer.of(ci.issuer(), "confab", "https://localhost/other")
                                 .named("ci"))))
                 .doesNotHaveDuplicates();

@@ -42,8 +42,10 @@ public record Caller(Role role, String principal, List<String> groups) {
     }
 
     /** The principal and its groups; empty if nothing is proven. */
-public List<String> principals() {
-return principal.isEmpty() ? List.of() : Stream.concat(Stream.of(principal), groups.stream()).toList();
+    public List<String> principals() {
+        return principal.isEmpty()
+                ? List.of()
+                : Stream.concat(Stream.of(principal), groups.stream()).toList();
     }
 
     /** A node that sent no token. */

@@ -1,6 +1,5 @@
 package dev.confab.internal.state.access;
 
-import dev.confab.access.Grant;
 import dev.confab.access.PermissionDeniedException;
 import dev.confab.access.Right;
 import dev.confab.internal.state.Decision;
