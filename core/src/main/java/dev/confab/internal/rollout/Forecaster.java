@@ -67,7 +67,10 @@ final class Forecaster {
         }
         warnOfMissingGrants(certificates, answers);
         Reports reports = answers.permittedBy(access);
-        return rollout.isForRequests() ? forRequests(reports) : forNodes(nodes, reports, voters);
+        Readers readers = new Readers(rollout, keys);
+        readers.learn(nodes, reports);
+        readers.learnOfLeftOut(answers, access);
+        return rollout.isForRequests() ? forRequests(reports, readers) : forNodes(nodes, reports, readers, voters);
     }
 
     /** Once grants are enforced it is normal that other tenants are left out, so then only nodes that read the keys are named. */
@@ -87,23 +90,21 @@ final class Forecaster {
     }
 
     /** Release 0.2.0 reports no reader, so none is missed if such a node is there. */
-    private String forRequests(Reports reports) {
+    private String forRequests(Reports reports, Readers readers) {
         steps.add("to " + plan.audience());
         plan.steps().forEach(step -> addStep(step + " of them"));
         boolean mayBeRead = reports.byNode().keySet().stream()
                 .anyMatch(node -> reports.role(node) == NodeReport.Role.UNKNOWN
                         || !reports.keyUse(node, rollout.id()).read().isEmpty());
         return mayBeRead
-                ? promotion(", if requests read it at each step")
+                ? stallForGrant(readers).orElseGet(() -> promotion(", if requests read it at each step"))
                 : stall(
                         "at step 1",
                         "no node" + (access.isEnforced() ? " with READ" : "") + " has a setting on "
                                 + keys.describe(keys.all()) + ", so no request gets it");
     }
 
-    private String forNodes(List<Member> nodes, Reports reports, VoterRisk voters) {
-        Readers readers = new Readers(rollout, keys);
-        readers.learn(nodes, reports);
+    private String forNodes(List<Member> nodes, Reports reports, Readers readers, VoterRisk voters) {
         Fleet fleet = new Fleet(rollout);
         Map<PeerId, Member> byId = nodes.stream().collect(Collectors.toMap(Member::id, node -> node));
         fleet.onRound(rollout, new Round(0, 0, byId, Set.of(), 0), access);
@@ -123,6 +124,10 @@ final class Forecaster {
                     "before the first step",
                     "no node can try it, since the leader and a majority of the voters never do; add a node, or promote it by hand");
         }
+        Optional<String> stall = stallForGrant(readers);
+        if (stall.isPresent()) {
+            return stall.get();
+        }
         readersWarning(readers, reports).ifPresent(warnings::add);
         PeerId leader = voters.leader();
         if (leader != null && reports.hasAnswered(leader) && reports.role(leader) == NodeReport.Role.UNKNOWN) {
@@ -131,6 +136,10 @@ final class Forecaster {
         long readerCount = fleet.living().filter(run -> !run.reads.isEmpty()).count();
         return runSteps(new StepPlanner(rollout, fleet, readers, reports, voters), audience, readerCount)
                 .orElseGet(() -> promotion(""));
+    }
+
+    private Optional<String> stallForGrant(Readers readers) {
+        return readers.missingGrant(access).map(why -> stall("at step 1", why));
     }
 
     /** Release 0.2.0 reports its readers only for rollouts that have started. */

@@ -5,7 +5,10 @@ import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -28,6 +31,8 @@ final class Readers {
     private final BitSet read = new BitSet();
     private final BitSet reachedOnOlderNodes = new BitSet();
     private final Set<String> sources = new HashSet<>(); // the certificates whose reports it has taken
+    private final Map<String, BitSet> claims =
+            new HashMap<>(); // what nodes that are left out say they read, by certificate
     private boolean isAnyChecked;
 
     Readers(RolloutRecord rollout, RolloutKeys keys) {
@@ -50,6 +55,32 @@ final class Readers {
             isAnyChecked |= reports.hasCheck(node.id())
                     && NodeAudience.matches(rollout.plan().audience(), node);
         }
+    }
+
+    /** Takes note of what the nodes that may not take part say they read. It is no evidence, but can show that a grant is missing. */
+    void learnOfLeftOut(Reports answers, RolloutAccess access) {
+        answers.certificates().forEach((node, certificate) -> {
+            if (!access.permits(certificate)) {
+                KeyUse use = answers.keyUse(node, rollout.id());
+                claims.computeIfAbsent(certificate, any -> new BitSet())
+                        .or(answers.role(node) == NodeReport.Role.UNKNOWN ? use.reached() : use.read());
+            }
+        });
+    }
+
+    /** Names the keys that only nodes without READ read, and the grant that these need; empty if there are no such keys. */
+    Optional<String> missingGrant(RolloutAccess access) {
+        BitSet unread = unread();
+        List<String> certificates = claims.keySet().stream()
+                .filter(certificate -> claims.get(certificate).intersects(unread))
+                .toList();
+        BitSet claimed = new BitSet();
+        certificates.forEach(certificate -> claimed.or(claims.get(certificate)));
+        claimed.and(unread);
+        return claimed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "only nodes without READ read " + keys.describe(claimed) + "; " + access.advice(certificates));
     }
 
     /** Whether it holds a report of a node that has lost {@code READ}. */

@@ -110,6 +110,7 @@ final class RolloutJudge {
     Optional<Command> decide(Reports answers, VoterRisk voters) {
         Reports reports = answers.permittedBy(access);
         readers.learn(round.nodes().values(), reports);
+        readers.learnOfLeftOut(answers, access);
         fleet.onReports(reports, readers);
         Optional<String> fault = fault(reports);
         if (fault.isPresent()) {
@@ -182,7 +183,7 @@ final class RolloutJudge {
             return Optional.empty();
         }
         StepEvidence evidence = new StepEvidence(rollout, fleet, readers, reports);
-        Optional<String> gap = evidence.gap(keys, sinceNanos);
+        Optional<String> gap = evidence.gap(keys, sinceNanos).or(() -> readers.missingGrant(access));
         return gap.isPresent()
                 ? pauseAfter(evidenceNanosMax(), withMissingGrant("too little evidence: " + gap.get()))
                 : control(RolloutAction.ADVANCE, evidence.note(keys));

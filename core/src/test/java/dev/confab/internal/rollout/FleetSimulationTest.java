@@ -138,7 +138,7 @@ final class FleetSimulationTest {
             IntStream.range(0, random.nextInt(4))
                     .forEach(i -> add(bystander("other" + i, random.nextInt(3) == 0), 1 + random.nextInt(12)));
             cluster.findings = (node, well) -> SimulatedStrangers.isStranger(node)
-                    ? strangers.lie()
+                    ? strangers.lie(isPlainGet ? 0 : 0b11)
                     : podOf(node).finding();
         }
 

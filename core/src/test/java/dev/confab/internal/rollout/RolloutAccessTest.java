@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the leader and the preview make of nodes without READ. The certificate "orders" has it, "billing" does not. */
 final class RolloutAccessTest {
@@ -48,6 +50,38 @@ final class RolloutAccessTest {
                 .contains(
                         "warning: nodes that read the keys are left out for lack of READ: billing-0; grant READ on app to cert:billing",
                         "it would pause at step 1, and not be promoted");
+        fleet.run(200);
+
+        assertThat(fleet.summary()).startsWith("paused").endsWith("grant READ on app to cert:billing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldPauseIfOnlyNodesWithoutReadReadAKey(boolean isForRequests) {
+        fleet = create(isForRequests ? Audience.requests() : AUDIENCE, Step.percent(50));
+        fleet.uses.put(join("orders-0", "orders"), SimulatedRollout.reads(0b01));
+        join("billing-0", "billing");
+        String why = "only nodes without READ read app b; grant READ on app to cert:billing";
+        assertThat(fleet.forecast()).contains("warning: " + why, "it would pause at step 1, and not be promoted");
+        fleet.run(200);
+        assertThat(fleet.summary()).startsWith("paused").endsWith(why);
+
+        fleet.grant("billing");
+        fleet.control(RolloutAction.RESUME);
+        fleet.run(200);
+
+        assertThat(fleet.summary()).startsWith("promoted");
+    }
+
+    @Test
+    void shouldNotTakeAKeyForUnreadWhileItsReaderWithoutReadRestarts() {
+        PeerId checked = join("orders-0", "orders");
+        fleet.uses.put(checked, KeyUse.NONE);
+        fleet.withCheck.add(checked);
+        PeerId reader = join("billing-0", "billing");
+        fleet.run(5);
+
+        fleet.stop(reader, MemberState.LEFT);
         fleet.run(200);
 
         assertThat(fleet.summary()).startsWith("paused").endsWith("grant READ on app to cert:billing");

@@ -44,9 +44,10 @@ final class SimulatedStrangers {
                 .forEach(claim -> claim.add(node));
     }
 
-    NodeReport.Finding lie() {
+    /** Claims only some of those keys: to read one that nobody else reads would pause the rollout. */
+    NodeReport.Finding lie(int keys) {
         return new NodeReport.Finding(
-                SimulatedRollout.reads(random.nextInt(4)),
+                SimulatedRollout.reads(random.nextInt(4) & keys),
                 random.nextBoolean() ? Long.MAX_VALUE : NodeReport.Finding.NOT_APPLIED,
                 cluster.rollout().progress().step(),
                 random.nextBoolean() ? "it is on fire" : "",
