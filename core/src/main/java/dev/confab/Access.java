@@ -44,12 +44,14 @@ public final class Access {
     }
 
     /**
-     * Gives the principal that right in the namespace and all below it, in place of its present grant for this namespace.
+     * Gives the principal that right in the namespace and all below it, in place of its present grant for this namespace. A
+     * certificate's host name is stored in lower case.
      *
      * @throws IllegalArgumentException if principal or namespace are not as {@link Grant} describes them
      */
     public CompletableFuture<Outcome> grant(String principal, String namespace, Right right) {
-        Command grant = Grants.grant(new Grant(principal, namespace, Objects.requireNonNull(right, "right")));
+        Command grant = Grants.grant(
+                new Grant(Permissions.normalized(principal), namespace, Objects.requireNonNull(right, "right")));
         return context.answer(by -> write(by, grant));
     }
 
@@ -60,11 +62,12 @@ public final class Access {
      * @throws IllegalArgumentException as {@link #grant}
      */
     public CompletableFuture<Revocation> revoke(String principal, String namespace) {
-        Command revoke = Grants.revoke(principal, namespace);
+        String normalized = Permissions.normalized(principal);
+        Command revoke = Grants.revoke(normalized, namespace);
         return node.calls()
                 .answer(
                         () -> context.request(by -> write(by, revoke)),
-                        outcome -> revocation(outcome, principal, namespace));
+                        outcome -> revocation(outcome, normalized, namespace));
     }
 
     private Revocation revocation(Outcome outcome, String principal, String namespace) {
@@ -119,7 +122,7 @@ public final class Access {
         return permissions.explain(principal, namespace);
     }
 
-    /** Asks the leader what it has denied, or would have, since it started; the latest first. */
+    /** Asks the leader what it has denied, or would have, since it started; the latest first. A user's line goes once the user writes with a group that has the right. */
     public CompletableFuture<List<Denial>> denials() {
         return node.calls().answer(() -> permissions.denials(context.deadline()));
     }

@@ -237,6 +237,19 @@ final class AccessTest {
     }
 
     @Test
+    void shouldTakeAHostNameInAnyCase() {
+        String typed = "cert:Orders.Acme.Example";
+        admin.grant(typed, "case", Right.WRITE).join();
+
+        assertThat(orders.map("case").put("k", "1")).succeedsWithin(PATIENCE);
+        assertThat(admin.explain(typed, "case").right()).contains(Right.WRITE);
+
+        admin.revoke(typed, "case").join();
+
+        failureOf(orders.map("case").put("k", "2")).isInstanceOf(PermissionDeniedException.class);
+    }
+
+    @Test
     void shouldExplainARight() {
         admin.grant("user:hal", "why", Right.READ).join();
         admin.grant("group:why", "why/web", Right.SCHEMA).join();

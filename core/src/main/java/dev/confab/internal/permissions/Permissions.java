@@ -5,6 +5,7 @@ import dev.confab.access.Denial;
 import dev.confab.access.Grant;
 import dev.confab.access.Permission;
 import dev.confab.internal.gossip.transport.VoterNames;
+import dev.confab.internal.gossip.transport.tls.CertificateNames;
 import dev.confab.internal.local.PendingFutures;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Rules;
@@ -25,6 +26,8 @@ import java.util.function.Supplier;
 
 /** A node's part in permissions. Each question first finds the leader and catches up, within the deadline. Thread-safe. */
 public final class Permissions {
+
+    private static final String CERTIFICATE = "cert:";
 
     private final NodeContext context;
     private final Writer writer;
@@ -55,9 +58,17 @@ public final class Permissions {
         return context.callers().ofCertificate(context.callers().ownCertificate());
     }
 
+    /** Returns the principal as the leader proves it: a certificate's host name is in lower case. */
+    public static String normalized(String principal) {
+        return GrantNames.requirePrincipal(principal).startsWith(CERTIFICATE)
+                ? CERTIFICATE + CertificateNames.normalized(principal.substring(CERTIFICATE.length()))
+                : principal;
+    }
+
     /** Throws an {@link IllegalArgumentException} if no grant could name the principal or the namespace. */
-    public Permission explain(String principal, String namespace) {
-        int colon = GrantNames.requirePrincipal(principal).indexOf(':');
+    public Permission explain(String name, String namespace) {
+        String principal = normalized(name);
+        int colon = principal.indexOf(':');
         String kind = principal.substring(0, colon + 1);
         String groupKind = kind.replaceFirst("^user", "group");
         Grants grants = grants();
@@ -66,7 +77,7 @@ public final class Permissions {
                 principal,
                 namespace,
                 grants.mode(),
-                kind.equals("cert:") && voters().includes(principal.substring(colon + 1)),
+                kind.equals(CERTIFICATE) && voters().includes(principal.substring(colon + 1)),
                 covering.stream()
                         .filter(grant -> grant.principal().equals(principal))
                         .toList(),
