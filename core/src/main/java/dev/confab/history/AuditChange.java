@@ -7,16 +7,18 @@ import java.util.Set;
  * What became of one key, or was to become of it, named as what it is. Immutable.
  *
  * @param what {@code value}; or {@code label}, {@code rollback}, {@code compaction} of what was, {@code expiry} of a temporary value,
- *     {@code scheduled} for a change that takes effect later, {@code rollout} and its {@code candidate}, or what else Confab keeps of the namespace
- * @param namespace the one that it concerns, {@code .confab/*} for all; empty for a scheduled change or rollout, which may concern several
- * @param key the key, the label's name, or the id of the scheduled change or rollout; empty where it concerns the namespace as a whole
+ *     {@code scheduled} for a change that takes effect later, {@code rollout} and its {@code candidate}, {@code grant},
+ *     {@code access-mode}, or what else Confab keeps of the namespace
+ * @param namespace the one that it concerns, {@code .confab/*} for all, or {@code *} for a grant or the mode; empty for a scheduled change or rollout, which may concern several
+ * @param key the key, the label's name, the principal of a grant, or the id of the scheduled change or rollout; empty where it concerns the namespace as a whole
  * @param before absent where there was none, and where the change was refused
  * @param after absent where it was removed, and where the change was refused
  */
 public record AuditChange(String what, String namespace, String key, Optional<String> before, Optional<String> after) {
 
     private static final String VALUE = "value";
-    private static final Set<String> BARE = Set.of("label", "rollback", "compaction", "expiry", "scheduled", "rollout");
+    private static final Set<String> BARE =
+            Set.of("label", "rollback", "compaction", "expiry", "scheduled", "rollout", "grant", "access-mode");
 
     /** What it shows has no value of the application's in it, and nothing is to be hidden. */
     boolean isBare() {

@@ -2,6 +2,8 @@ package dev.confab.cli;
 
 import dev.confab.Confab;
 import dev.confab.ConfigMap;
+import dev.confab.access.AccessMode;
+import dev.confab.history.AuditChange;
 import dev.confab.history.AuditEntry;
 import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
@@ -23,6 +25,8 @@ final class HistoryCommand extends ClusterCommand {
 
     /** Of a change of more keys the table shows no more; {@code --json} has all. */
     private static final int KEYS_SHOWN = 10;
+
+    private static final String GRANT = "grant";
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE")
     private @Nullable String namespace;
@@ -82,11 +86,12 @@ final class HistoryCommand extends ClusterCommand {
         List<String> sentences = new ArrayList<>();
         List<Map<String, Object>> changes = new ArrayList<>();
         entry.changes().forEach(change -> {
-            String what = change.what().equals("value") ? "" : change.what() + " ";
-            sentences.add(what + change.namespace() + " "
-                    + Differences.sentence(change.key(), change.before(), change.after()));
+            sentences.add(sentence(change));
             Map<String, Object> json = Json.object("what", change.what(), "namespace", change.namespace());
-            json.putAll(Differences.change(change.key(), change.before(), change.after()));
+            json.putAll(
+                    change.what().equals(GRANT)
+                            ? Json.object("key", change.key(), "before", change.before(), "after", change.after())
+                            : Differences.change(change.key(), change.before(), change.after()));
             changes.add(json);
         });
         rows(entry.revision(), entry.time(), entry.author(), entry.reason(), sentences);
@@ -97,6 +102,21 @@ final class HistoryCommand extends ClusterCommand {
                 "node", entry.node(),
                 "reason", entry.reason(),
                 "changes", changes);
+    }
+
+    /** The key of a grant is a principal, so its name says nothing about secrets. */
+    private static String sentence(AuditChange change) {
+        if (change.what().equals(GRANT)) {
+            return "grant on " + change.namespace() + " for " + change.key() + step(change, "none");
+        } else if (change.what().equals("access-mode")) {
+            return "access mode" + step(change, AccessMode.OFF.name());
+        }
+        String what = change.what().equals("value") ? "" : change.what() + " ";
+        return what + change.namespace() + " " + Differences.sentence(change.key(), change.before(), change.after());
+    }
+
+    private static String step(AuditChange change, String absent) {
+        return ": " + change.before().orElse(absent) + " -> " + change.after().orElse(absent);
     }
 
     /** A row for each key; the first one also says who, when and why. */

@@ -44,10 +44,20 @@ final class Table {
         return text.toString();
     }
 
+    /** A long author must not push its proven end, {@code (via ...)}, out of the cell. */
     private static String shorten(String cell) {
+        int via = cell.endsWith(")") ? cell.lastIndexOf(" (via ") : -1;
+        String end = via < 0 ? "" : shorten(cell.substring(via), CELL_MAX - 20);
         return cell.codePointCount(0, cell.length()) <= CELL_MAX
                 ? cell
-                : cell.substring(0, cell.offsetByCodePoints(0, CELL_MAX - 1)) + "…";
+                : shorten(via < 0 ? cell : cell.substring(0, via), CELL_MAX - end.codePointCount(0, end.length()))
+                        + end;
+    }
+
+    private static String shorten(String text, int max) {
+        return text.codePointCount(0, text.length()) <= max
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, max - 1)) + "…";
     }
 
     private static int width(String cell) {

@@ -11,6 +11,7 @@ import dev.confab.access.AccessMode;
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
 import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.history.HistoryRange;
 import dev.confab.rollout.Step;
 import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestCluster;
@@ -121,6 +122,23 @@ final class AccessCommandsTest {
                     .containsPattern("with: confab access grant user:nobody (all (WRITE|SCHEMA)|\\S+ ADMIN)\n");
             assertThat(ended.exitCode()).as(command).isOne();
         });
+    }
+
+    @Test
+    void shouldShowGrantsModesAndProvenAuthorsInTheHistory() {
+        access.observe().join();
+        access.enforce().join();
+        access.grant("user:ci-token", "history", Right.WRITE).join();
+        voter.as("user:root" + ".".repeat(200)).map("history").put("a", "1").join();
+
+        assertThat(run(admin(), "history -n 4").out())
+                .contains(
+                        "access mode: OBSERVING -> ENFORCING",
+                        "grant on history for user:ci-token: none -> WRITE",
+                        "… (via cert:" + VOTER + ")");
+        assertThat(run(admin(), "history -n 2 --json").out()).contains("WRITE").doesNotContain("hidden");
+        assertThat(voter.audit(HistoryRange.last(2)).entries())
+                .anyMatch(entry -> entry.toJson().contains("\"after\":\"WRITE\""));
     }
 
     @Test

@@ -20,6 +20,9 @@ final class ChangeReader {
     /** Rollouts have a section of their own, and their steps would push out all else. */
     private static final Set<String> UNLISTED = Set.of("compaction", "rollout", "candidate");
 
+    /** Their values are rights and modes. No rollback undoes them. */
+    private static final Set<String> ACCESS = Set.of("grant", "access-mode");
+
     private final FirstKeys keys = new FirstKeys();
 
     /** Shown only if nothing else changed: temporary values are listed among the pending changes. */
@@ -67,7 +70,9 @@ final class ChangeReader {
     }
 
     private static @Nullable String shown(AuditChange change, Optional<String> value) {
-        if (!change.what().equals(VALUE) || value.isEmpty()) {
+        if (ACCESS.contains(change.what())) {
+            return value.map(Excerpt::of).orElse(null);
+        } else if (!change.what().equals(VALUE) || value.isEmpty()) {
             return null;
         }
         return Excerpt.ofValue(change.key(), value.get(), VALUE_CHARS_MAX);

@@ -1,5 +1,6 @@
 package dev.confab.internal.statuspage;
 
+import dev.confab.access.AccessMode;
 import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.ScheduleIndex;
@@ -70,6 +71,7 @@ final class ReportReader {
     private Self self() {
         String name = node.cluster().self().id().name();
         String leader = node.cluster().leader().map(Object::toString).orElse(null);
+        AccessMode mode = node.permissions().grants().mode();
         return new Self(
                 node.clusterName(),
                 name,
@@ -79,7 +81,8 @@ final class ReportReader {
                 name.equals(leader) ? "leader" : node.cluster().isVoter() ? "voter" : "follower",
                 node.head().revision(),
                 node.nodeHealth().viewAge().map(Duration::toMillis).orElse(null),
-                leader);
+                leader,
+                mode == AccessMode.OFF ? null : mode.name().toLowerCase(Locale.ROOT));
     }
 
     private static Restart restart(PendingRestart pending) {

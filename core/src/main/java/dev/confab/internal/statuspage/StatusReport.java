@@ -39,6 +39,7 @@ record StatusReport(
      * @param role leader, voter or follower
      * @param viewAgeMillis how old its view is at most; null if nobody has confirmed it yet
      * @param leader null if this node knows of none
+     * @param access observing or enforcing; null if grants are off
      */
     record Self(
             String cluster,
@@ -49,7 +50,8 @@ record StatusReport(
             String role,
             long revision,
             @Nullable Long viewAgeMillis,
-            @Nullable String leader) {}
+            @Nullable String leader,
+            @Nullable String access) {}
 
     /**
      * A rollout.

@@ -23,6 +23,9 @@ final class Summary {
         if (self.leader() != null && !self.leader().equals(self.node())) {
             facts.add("led by " + self.leader());
         }
+        if (self.access() != null) {
+            facts.add(self.access() + " grants");
+        }
         int all = report.fleet().answering() + report.fleet().silentCount();
         facts.add(all == 1 ? "no other nodes" : report.fleet().answering() + " of " + all + " nodes answer");
         return String.join(" · ", facts);
