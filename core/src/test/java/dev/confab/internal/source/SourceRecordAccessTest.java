@@ -32,12 +32,23 @@ final class SourceRecordAccessTest {
         client.send(Grants.grant(new Grant("cert:a", "team a", Right.WRITE)));
         client.send(Grants.grant(new Grant("cert:b", "team b", Right.WRITE)));
 
-        assertThat(deniedIn("nobody")).isEqualTo("*");
-        assertThat(deniedIn("a")).isEmpty();
+        assertThat(deniedIn("a")).isEqualTo("config");
         assertThat(deniedIn("a", "team a/x", "team b/x")).isEqualTo("team b/x");
         assertThat(deniedIn("a", "team a/x")).isEmpty();
         assertThat(deniedIn("b", "team b/x")).isEqualTo("team a/x");
         assertThat(deniedIn("b")).isEqualTo("team a/x");
+    }
+
+    @Test
+    void shouldLetNoOtherTenantOccupyTheDefaultNameOfASource() {
+        client.send(Grants.setMode(AccessMode.ENFORCING));
+        client.send(Grants.grant(new Grant("cert:a", "team a", Right.WRITE)));
+        client.send(Grants.grant(new Grant("cert:owner", "config", Right.WRITE)));
+        assertThat(deniedIn("a", "team a/x")).isEmpty();
+
+        assertThat(deniedIn("owner", "config/x")).isEmpty();
+
+        assertThat(deniedIn("a", "team a/x")).isEqualTo("config/x");
     }
 
     /** Writes the record of files for those namespaces, and returns where a right is missing. */

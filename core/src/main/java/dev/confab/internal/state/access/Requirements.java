@@ -144,26 +144,27 @@ final class Requirements {
         return all;
     }
 
-    /** A source's record belongs to those who may write all namespaces of its files, before and after; without files, to any writer. */
+    /**
+     * A source's record belongs to those who may write all namespaces of its files, before and after. By default a source is named after its
+     * namespace, so the writers of that one can always take the record over: otherwise another tenant could occupy the name.
+     */
     private List<Requirement> ofSource(Assignment assignment) {
-        List<String> named = new ArrayList<>();
-        addFileNamespaces(state.namespace(assignment.namespace()).toMap(), named);
-        addFileNamespaces(assignment.values(), named);
-        if (!named.isEmpty()) {
-            return writing(named);
-        }
-        List<String> anywhere = new ArrayList<>(List.of(Grant.EVERYTHING));
-        Grants.of(state).all().forEach(grant -> anywhere.add(grant.namespace()));
-        return List.of(new InAny(anywhere, Right.WRITE));
+        String name = SystemNamespaces.subject(assignment.namespace());
+        List<Requirement> all = writing(fileNamespaces(assignment.values()));
+        fileNamespaces(state.namespace(assignment.namespace()).toMap())
+                .forEach(before -> all.add(new InAny(List.of(before, name), Right.WRITE)));
+        return all.isEmpty() ? writing(List.of(name)) : all;
     }
 
     /** The keys of files have a dot. */
-    private static void addFileNamespaces(Map<String, ? extends @Nullable String> entries, List<String> into) {
+    private static List<String> fileNamespaces(Map<String, ? extends @Nullable String> entries) {
+        List<String> namespaces = new ArrayList<>();
         entries.forEach((key, entry) -> {
             if (entry != null && key.contains(".") && entry.contains(FILE_NAMESPACE)) {
-                into.add(entry.substring(entry.indexOf(FILE_NAMESPACE) + FILE_NAMESPACE.length()));
+                namespaces.add(entry.substring(entry.indexOf(FILE_NAMESPACE) + FILE_NAMESPACE.length()));
             }
         });
+        return namespaces;
     }
 
     /** A node that is unwell with the candidates aborts their rollout, and it has them if it may read one of the namespaces. */
