@@ -1,6 +1,9 @@
 package dev.confab.internal.raft;
 
 import dev.confab.access.Denial;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.state.access.MissingRight;
 import dev.confab.internal.text.Log;
 import java.time.Duration;
@@ -50,6 +53,15 @@ final class DenialTable {
                 lines.remove(lines.keySet().iterator().next());
             }
         }
+    }
+
+    /** Drops the caller's lines that its grants allow by now. A line names no groups, so its reader cannot tell that one of them has the right. */
+    synchronized void dropAllowed(Caller caller, Grants grants) {
+        lines.keySet()
+                .removeIf(key -> key.missing().principal().equals(caller.principal())
+                        && !SystemNamespaces.isReserved(key.missing().namespace())
+                        && grants.allows(
+                                caller, key.missing().namespace(), key.missing().right()));
     }
 
     /** Returns the lines, the most recent first. */

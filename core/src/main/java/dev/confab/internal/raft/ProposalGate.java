@@ -7,7 +7,6 @@ import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.AccessCheck;
 import dev.confab.internal.state.access.Caller;
-import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.state.codec.CallerCodec;
 import dev.confab.internal.state.codec.RequestCodec;
 import dev.confab.model.Limit;
@@ -40,7 +39,8 @@ final class ProposalGate {
             boolean isLeaders = caller.role() == Caller.Role.LEADER;
             if (state.settings().version() >= Rules.GRANTS || (isLeaders && followsRecovery(state, items))) {
                 stateMachine.requireReadable(items);
-                return proposer.propose(CallerCodec.encode(Grants.of(state).withGrantedGroupsOnly(caller)), bytes);
+                return proposer.propose(
+                        CallerCodec.encode(stateMachine.grantedGroups().withoutIdleGroups(caller)), bytes);
             }
             List<Answer> refused = isLeaders ? List.of() : refused(state, caller, items);
             if (!refused.isEmpty()) {

@@ -11,6 +11,7 @@ import dev.confab.internal.state.NewerRulesException;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.StateMachine;
+import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.state.access.MissingRight;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
@@ -34,6 +35,7 @@ public final class ReplicatedStateMachine {
     private final Host host;
     private final LedgerListener listener;
     private final DenialTable denials;
+    private final GrantedGroups grantedGroups = new GrantedGroups(this::state);
     private StateMachine machine = new StateMachine();
     private volatile boolean isPoisoned;
     private volatile State state = State.EMPTY;
@@ -68,6 +70,11 @@ public final class ReplicatedStateMachine {
     /** Thread-safe. */
     DenialTable denials() {
         return denials;
+    }
+
+    /** Thread-safe. */
+    GrantedGroups grantedGroups() {
+        return grantedGroups;
     }
 
     /** Whether it takes no further part. Thread-safe. */
@@ -123,6 +130,8 @@ public final class ReplicatedStateMachine {
                 }
             }
             state = machine.state();
+            steps.forEach(step -> grantedGroups.onCommit(step.commit()));
+            dropAllowedDenials(batch);
             if (!steps.isEmpty()) {
                 listener.onCommits(steps);
             }
@@ -137,6 +146,13 @@ public final class ReplicatedStateMachine {
                             + machine.state().revision(),
                     e);
         }
+    }
+
+    private void dropAllowedDenials(Batch batch) {
+        batch.callers().stream()
+                .filter(caller -> !caller.groups().isEmpty())
+                .distinct()
+                .forEach(caller -> denials.dropAllowed(caller, Grants.of(state)));
     }
 
     /** What is told for the record only must not poison a voter. */
@@ -173,6 +189,7 @@ public final class ReplicatedStateMachine {
             boolean isNews = !restored.state().head().equals(state.head());
             machine = restored;
             state = restored.state();
+            grantedGroups.invalidate();
             if (isNews) {
                 log.info("[{}] restored the ledger at revision {}", node, state.revision());
                 listener.onJump(state);

@@ -182,6 +182,22 @@ final class ProposalGateTest {
     }
 
     @Test
+    void shouldForgetADenialOnceTheUserWritesWithAGroupThatHasTheRight() {
+        Caller alice = Caller.ofToken("user:alice", List.of("group:ops"));
+        enforce("cert:orders");
+        decide(alice, LedgerFixtures.batch(put()));
+        decide(Caller.ofToken("user:bob", List.of()), LedgerFixtures.batch(put()));
+        send(alice, Grants.setMode(AccessMode.OFF));
+
+        send(Caller.LEADER, Grants.grant(new Grant("group:ops", "test", Right.WRITE)));
+        decide(alice, LedgerFixtures.batch(put()));
+
+        assertThat(stateMachine.denials().list())
+                .extracting(denial -> denial.principal() + " " + denial.right())
+                .containsExactly("user:alice ADMIN", "user:bob WRITE");
+    }
+
+    @Test
     void shouldTakeNoStampFromAPeer() {
         found(Rules.GRANTS);
         byte[] stamp = CallerCodec.encode(Caller.LEADER);

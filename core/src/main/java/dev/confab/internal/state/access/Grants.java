@@ -4,6 +4,7 @@ import dev.confab.access.AccessMode;
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
@@ -11,11 +12,10 @@ import dev.confab.internal.state.SystemNamespaces;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,8 +100,9 @@ public final class Grants {
     public Optional<Grant> best(Collection<String> principals, String namespace) {
         List<Grant> found = new ArrayList<>();
         for (String scope : scopesOf(namespace)) {
+            Namespace granted = state.namespace(SystemNamespaces.access(scope));
             for (String principal : principals) {
-                String right = state.namespace(SystemNamespaces.access(scope)).value(principal);
+                String right = granted.value(principal);
                 if (right != null) {
                     found.add(new Grant(principal, scope, Right.valueOf(right)));
                 }
@@ -119,23 +120,15 @@ public final class Grants {
                         .isPresent();
     }
 
-    /** Returns the caller with those of its groups that have a grant, sorted. Goes through all namespaces if it has groups. */
-    public Caller withGrantedGroupsOnly(Caller caller) {
-        if (caller.groups().isEmpty()) {
-            return caller;
-        }
-        Set<String> groups = Set.copyOf(caller.groups());
-        SortedSet<String> granted = new TreeSet<>();
+    /** Returns the principals that have a grant. Goes through all namespaces. */
+    public Set<String> principals() {
+        Set<String> granted = new HashSet<>();
         state.forEachNamespace((name, namespace) -> {
             if (SystemNamespaces.isAccess(name)) {
-                namespace.forEach((principal, right) -> {
-                    if (groups.contains(principal)) {
-                        granted.add(principal);
-                    }
-                });
+                namespace.forEach((principal, right) -> granted.add(principal));
             }
         });
-        return new Caller(caller.role(), caller.principal(), List.copyOf(granted));
+        return granted;
     }
 
     private List<Grant> grantsFor(List<String> scopes) {
