@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.confab.Confab;
 import dev.confab.access.Right;
 import dev.confab.faulttest.history.NodeRun;
+import dev.confab.model.Limit;
 import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestCluster;
 import java.nio.file.Path;
@@ -48,7 +49,11 @@ final class OlderFollowersTest {
                                 .join())
                         .contains("2s");
 
-                voter.map(NAMESPACE).put("pace", "3s").join();
+                // With the proven principal the author is longer than the limit.
+                voter.as("a".repeat((int) Limit.AUTHOR_BYTES.byDefault()))
+                        .map(NAMESPACE)
+                        .put("pace", "3s")
+                        .join();
                 await().atMost(PATIENCE).until(() -> old.ask("heard-pace").equals("PT3S PT3S"));
                 assertThat(voter.status().voters()).containsExactly("node-0");
             } finally {

@@ -15,9 +15,11 @@ import dev.confab.access.Right;
 import dev.confab.internal.state.Applied;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.Request;
+import dev.confab.internal.state.codec.CommitCodec;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
@@ -64,6 +66,30 @@ final class AuthorsTest {
         assertThat(List.of(voter.tick(), voter.tick(), voter.send(Caller.LEADER, promote)))
                 .extracting(applied -> applied.commit().cause().author())
                 .containsExactly("ann (via cert:orders)", "ann (via user:alice)", "ann (via cert:orders)");
+    }
+
+    @Test
+    void shouldStoreTheLongestAuthorInCommitsSnapshotsSchedulesAndRollouts() {
+        Caller longest = Caller.ofToken("user@" + "i".repeat(32) + ":" + "(".repeat(255), List.of());
+        assertThat(MissingRight.in(voter.send(longest, put(ACME)).decision())).isPresent();
+        voter.grant(longest, ACME, Right.WRITE);
+        Commit commit =
+                send(longest, "a".repeat((int) Limit.AUTHOR_BYTES.byDefault())).commit();
+        voter.send(longest, update(new Operation.Put(ACME, "temporary", "value", Duration.ofMinutes(1))));
+        voter.send(longest, schedule(new Operation.Put(ACME, "scheduled", "value")));
+        voter.send(longest, rollout(ACME));
+        voter.restartFromSnapshot();
+        RolloutRecord open = Rollouts.open(voter.state()).get(0);
+        Command promote = new Command.ControlRollout(open.id(), RolloutAction.PROMOTE, open.revision(), "");
+
+        assertThat(List.of(
+                        commit,
+                        voter.tick().commit(),
+                        voter.tick().commit(),
+                        voter.send(Caller.LEADER, promote).commit()))
+                .extracting(each ->
+                        CommitCodec.decode(CommitCodec.encode(each)).cause().author())
+                .allMatch(author -> author.endsWith("\\(".repeat(255) + ")"));
     }
 
     @Test
