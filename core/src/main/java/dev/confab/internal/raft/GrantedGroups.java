@@ -20,7 +20,7 @@ final class GrantedGroups {
     }
 
     /** Returns the caller with those of its groups that have a grant, sorted. */
-    Caller withoutIdleGroups(Caller caller) {
+    Caller withGrantedGroupsOnly(Caller caller) {
         return caller.groups().isEmpty()
                 ? caller
                 : new Caller(

@@ -1,5 +1,8 @@
 package dev.confab.internal.raft;
 
+import java.io.ByteArrayOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -195,6 +198,20 @@ final class ProposalGateTest {
         assertThat(stateMachine.denials().list())
                 .extracting(denial -> denial.principal() + " " + denial.right())
                 .containsExactly("user:alice ADMIN", "user:bob WRITE");
+    }
+
+    @Test
+    void shouldKeepAGroupWhoseGrantCameWithASnapshot() throws IOException {
+        Caller alice = Caller.ofToken("user:alice", List.of("group:ops"));
+        enforce("group:ops");
+        ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+        stateMachine.snapshot().writeTo(snapshot);
+        send(Caller.LEADER, Grants.revoke("group:ops", "test"));
+        assertThat(MissingRight.in(decide(alice, LedgerFixtures.batch(put())))).isPresent();
+
+        stateMachine.restore(new ByteArrayInputStream(snapshot.toByteArray()), snapshot.size());
+
+        assertThat(decide(alice, LedgerFixtures.batch(put()))).isInstanceOf(Decision.Decided.class);
     }
 
     @Test
