@@ -1,8 +1,5 @@
 package dev.confab.internal.raft;
 
-import java.io.ByteArrayOutputStream;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,6 +33,9 @@ import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.internal.write.BatchFactory;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
