@@ -101,7 +101,8 @@ final class SettingChange implements Harness {
                 DEADLINE,
                 null,
                 Duration.ofSeconds(20),
-                HistoryOptions.DEFAULT);
+                HistoryOptions.DEFAULT,
+                List.of());
         Node node = Node.start(options);
         node.awaitReady(LocalCluster.PATIENCE);
         return node;

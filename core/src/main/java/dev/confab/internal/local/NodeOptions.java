@@ -57,48 +57,6 @@ public record NodeOptions(
         tokenIssuers = List.copyOf(tokenIssuers);
     }
 
-    /** For a node that accepts no tokens. */
-    public NodeOptions(
-            String cluster,
-            PeerId node,
-            @Nullable Address listen,
-            @Nullable Address advertise,
-            List<Seed> seeds,
-            @Nullable Path dataDirectory,
-            TransportSecurity protection,
-            boolean isForced,
-            Duration electionTimeout,
-            Duration heartbeatInterval,
-            Limits limits,
-            NodeMetadata nodeMetadata,
-            @Nullable Discovery discovery,
-            int voters,
-            Duration voterPatience,
-            @Nullable Bundle bundle,
-            Duration liveWithin,
-            HistoryOptions history) {
-        this(
-                cluster,
-                node,
-                listen,
-                advertise,
-                seeds,
-                dataDirectory,
-                protection,
-                isForced,
-                electionTimeout,
-                heartbeatInterval,
-                limits,
-                nodeMetadata,
-                discovery,
-                voters,
-                voterPatience,
-                bundle,
-                liveWithin,
-                history,
-                List.of());
-    }
-
     /** For calls that wait for the disk of a voter. */
     public TimeoutScale timeoutScale() {
         return TimeoutScale.of(electionTimeout);

@@ -47,7 +47,7 @@ final class Networking {
     final SeedContacts contacts;
     final ConnectionMonitor connection;
     final ListenerRegistry<PeerEvent> peerWatches;
-    final PeerProgress peerProgress = new PeerProgress();
+    final PeerProgress peerProgress;
     final Readiness readiness;
 
     private final NodeOptions options;
@@ -77,6 +77,7 @@ final class Networking {
                 local.identity().incarnation(),
                 local.clusterBinding()::peerIdentity,
                 hello -> gossiping.isDone() ? gossiping.join().refuse(hello) : Optional.empty());
+        this.peerProgress = new PeerProgress(transport.voters());
         this.peerWatches = new ListenerRegistry<>(name.name(), "peers", threads.listeners());
         this.connection = new ConnectionMonitor(name.name(), threads.listeners(), System::nanoTime);
         this.contacts = new SeedContacts(

@@ -25,7 +25,7 @@ public final class PeerProgress {
     private final Map<PeerId, VoterId> disks = new ConcurrentHashMap<>();
     private final Map<PeerId, Hello> greetings = new ConcurrentHashMap<>();
     private final Map<PeerId, Head> claimedHeads = new ConcurrentHashMap<>();
-    private volatile VoterNames voters = VoterNames.UNSET;
+    private final VoterNames voters;
 
     private record Heard(Hello hello, Head head) {
 
@@ -34,9 +34,8 @@ public final class PeerProgress {
         }
     }
 
-    /** Call it before anything is heard. */
-    void believeOnly(VoterNames names) {
-        voters = names;
+    public PeerProgress(VoterNames voters) {
+        this.voters = voters;
     }
 
     /**

@@ -51,7 +51,6 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         this.own = new LocalLedger(context, commitPublisher);
         this.releaseCheck = new ReleaseCheck(context.replica(), context.peerProgress());
         this.blockedVoter = new BlockedVoter(context.options().node(), this::askWhoVotes);
-        context.peerProgress().believeOnly(context.transport().voters());
         DataDirectory directory = context.directory();
         if (directory != null && directory.failure().isPresent()) {
             directory.change(identity -> identity, context.threads(), () -> {}); // until the disk takes writes again

@@ -126,7 +126,8 @@ final class InitialSyncTest {
                 Duration.ofMinutes(2),
                 null,
                 Duration.ofSeconds(20),
-                HistoryOptions.DEFAULT);
+                HistoryOptions.DEFAULT,
+                List.of());
     }
 
     private static final class Nothing implements CatchUp {

@@ -36,7 +36,7 @@ final class PeerAvailabilityTest {
             true);
 
     private final Map<PeerId, MemberView> members = new HashMap<>();
-    private final PeerProgress peerProgress = new PeerProgress();
+    private final PeerProgress peerProgress = new PeerProgress(VoterNames.UNSET);
     private int rules = 1;
     private final PeerAvailability peerAvailability =
             new PeerAvailability(() -> members, PeerId.of("a"), peerProgress, () -> rules, null);

@@ -20,7 +20,7 @@ final class PeerProgressTest {
 
     private static final PeerId PEER = PeerId.of("peer");
 
-    private final PeerProgress peerProgress = new PeerProgress();
+    private PeerProgress peerProgress = new PeerProgress(VoterNames.UNSET);
 
     /** A recovery chooses the copy that is ahead by these heads; a datagram may come late. */
     @Test
@@ -33,7 +33,7 @@ final class PeerProgressTest {
 
     @Test
     void shouldNotCountWhatAMemberSaysUnderAVotersName() {
-        peerProgress.believeOnly(VoterNames.of(List.of("config")));
+        peerProgress = new PeerProgress(VoterNames.of(List.of("config")));
         Hello forged = hello(Long.MAX_VALUE, 'x', SupportedRules.FIRST).provenAs("orders");
 
         peerProgress.heard(forged, head(99));

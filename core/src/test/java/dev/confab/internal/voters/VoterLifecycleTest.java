@@ -1,5 +1,6 @@
 package dev.confab.internal.voters;
 
+import dev.confab.internal.gossip.transport.VoterNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -152,7 +153,7 @@ final class VoterLifecycleTest {
                 callers,
                 new LeaderRoute(SELF, callers, gossip::addressOf, List::of),
                 replica,
-                new PeerProgress(),
+                new PeerProgress(VoterNames.UNSET),
                 new Readiness("a", new PeerRejections(System::nanoTime)),
                 true);
         return new VoterLifecycle(
@@ -181,7 +182,8 @@ final class VoterLifecycleTest {
                 Duration.ofMinutes(2),
                 null,
                 Duration.ofSeconds(20),
-                HistoryOptions.DEFAULT);
+                HistoryOptions.DEFAULT,
+                List.of());
     }
 
     private FoundingRecord founding() {
