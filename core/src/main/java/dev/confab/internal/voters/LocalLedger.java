@@ -4,7 +4,6 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Founder;
 import dev.confab.internal.gossip.membership.FoundingRecord;
-import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.journal.RealDisk;
 import dev.confab.internal.leader.CommitPublisher;
@@ -123,7 +122,7 @@ final class LocalLedger {
         Ledger own = ledger;
         if (directory != null
                 && own != null
-                && directory.voterAddressFile().note(self.node(), own.voters(), this::addressToKeep)) {
+                && directory.voterAddressFile().note(self.node(), own.voters(), context.gossip()::addressOfVoter)) {
             context.threads().disk().run(directory.voterAddressFile().write(), Duration.ZERO);
         }
     }
@@ -199,16 +198,6 @@ final class LocalLedger {
         }
     }
 
-    private Optional<Address> addressToKeep(PeerId voter) {
-        return context.transport().voters().isSet()
-                ? provenAddress(voter)
-                : context.gossip().addressOf(voter);
-    }
-
-    private Optional<Address> provenAddress(PeerId voter) {
-        return context.transport().connected().voter(voter).map(Hello::advertised);
-    }
-
     /**
      * Any member can gossip a wrong address. So a node that believes only voters dials each address that it knows, the one that was proven
      * last first; the transport keeps dialling those that fail.
@@ -220,7 +209,7 @@ final class LocalLedger {
             return gossiped.or(() -> place.voterAddressFile().addressOf(voter))
                     .or(() -> foundingAddress(record, voter));
         }
-        return provenAddress(voter).or(() -> {
+        return context.gossip().addressOfVoter(voter).or(() -> {
             List<Address> known = Stream.of(
                             place.voterAddressFile().addressOf(voter), gossiped, foundingAddress(record, voter))
                     .flatMap(Optional::stream)

@@ -48,7 +48,7 @@ final class RulesSurvey {
     }
 
     private CompletableFuture<Integer> newest(PeerId voter) {
-        return gossip.addressOf(voter)
+        return gossip.addressOfVoter(voter)
                 .map(address -> transport
                         .request(address, SUBJECT, new byte[0], ANSWER_MAX)
                         .thenApply(answer ->

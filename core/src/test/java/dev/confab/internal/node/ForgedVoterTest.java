@@ -25,6 +25,7 @@ import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.raft.VotersCodec;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.voters.VoterSurvey;
 import dev.confab.runtime.Recovered;
 import dev.confab.testing.TestAuthority;
@@ -108,6 +109,29 @@ final class ForgedVoterTest {
                         .filteredOn(peer -> peer.node().startsWith("node-"))
                         .allMatch(peer -> peer.state() == MemberState.ALIVE
                                 && cluster.addresses().contains(peer.address())));
+    }
+
+    @Test
+    void shouldNotTakeOneVotersAnswerForThatOfAnAbsentOne() {
+        start(3);
+        int leader = cluster.leader();
+        int absent = (leader + 1) % 3;
+        cluster.stop(absent);
+        Member moved = new Member(PeerId.of("node-" + absent), address(leader), System.currentTimeMillis() + 1_000_000);
+        await().atMost(PATIENCE).until(() -> {
+            gossip(leader, moved);
+            return cluster.node(leader).peers().stream()
+                    .anyMatch(peer -> peer.node().equals(moved.id().name())
+                            && peer.address().equals(moved.address().toString()));
+        });
+        Transport operator = peers.start(honest("operator", VOTER));
+        byte[] upgrade = WireWriter.create()
+                .writeCount(Rules.NEWEST.version())
+                .writeString("operator")
+                .toBytes();
+
+        assertThatThrownBy(() -> ask(operator, address(leader), "rules.upgrade", upgrade))
+                .hasMessageContaining("no answer came from [node-" + absent + "]");
     }
 
     @Test

@@ -161,6 +161,16 @@ public final class Gossip implements Steppable {
         return membership.addressOf(peer);
     }
 
+    /**
+     * Where to ask a voter whose answer counts for that name. If only voters are believed, gossip does not count, since it may point to
+     * another voter or to this node: the address is empty while that voter is not connected. Thread-safe.
+     */
+    public Optional<Address> addressOfVoter(PeerId voter) {
+        return transport.voters().isSet() && !voter.equals(self().id())
+                ? transport.connected().voter(voter).map(Hello::advertised)
+                : addressOf(voter);
+    }
+
     /** Takes these addresses in place of those discovered before, see {@link Discovery}. */
     public void discovered(List<Address> addresses) {
         formation.discovered(addresses);
