@@ -149,6 +149,23 @@ final class ProtectedTransportTest {
                 .equals(Optional.of("billing")));
     }
 
+    @Test
+    void shouldKeepConnectionsAtSuchARenewalIfNobodyBelievesOnlyVoters(@TempDir Path mount) throws IOException {
+        install("orders", mount);
+        Tls tls = Tls.pem(mount.resolve("pem"), mount.resolve("key"), TestAuthority.authority());
+        Transport renewed = serving(peers.start(member("renewed").tls(tls)), List.of(OPEN));
+        Transport other = peers.start(member("other"));
+        ask(other, renewed, OPEN);
+        List<Object> changes = new CopyOnWriteArrayList<>();
+        other.onStateChange(changes::add);
+
+        install("billing", mount);
+        await().until(() -> renewed.certificate().equals("billing"));
+
+        ask(other, renewed, OPEN);
+        assertThat(changes).isEmpty();
+    }
+
     private static void install(String certificate, Path mount) throws IOException {
         Files.copy(TestAuthority.certificate(certificate), mount.resolve("pem"), REPLACE_EXISTING);
         Files.copy(TestAuthority.key(certificate), mount.resolve("key"), REPLACE_EXISTING);

@@ -306,11 +306,13 @@ public final class NettyTransport implements Transport {
         });
     }
 
-    /** Peers know this node by the certificate that it had when a connection was opened. */
+    /** Peers know this node by the certificate that it had when a connection was opened. That matters only if voters are named. */
     private void reconnectAll() {
         onLoop(() -> {
-            acceptor.closeAll();
-            outbounds.values().forEach(ReconnectingConnection::reconnect);
+            if (voters().isSet() || connected().all().stream().anyMatch(Hello::wantsSignatures)) {
+                acceptor.closeAll();
+                outbounds.values().forEach(ReconnectingConnection::reconnect);
+            }
         });
     }
 
