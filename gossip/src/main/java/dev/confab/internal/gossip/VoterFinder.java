@@ -64,18 +64,26 @@ public final class VoterFinder implements Steppable {
 
     /**
      * The peers that this node may believe, the likeliest first; all living ones if it believes every member. Otherwise they are few: those
-     * that are connected with a voter's certificate, then those that a voter named or that say they vote. Thread-safe.
+     * that are connected with a voter's certificate, then those that a voter named or that say they vote. Some of each kind come
+     * first: the connected ones may all be followers that share the voters' certificate. Thread-safe.
      */
     public List<Member> candidates() {
         if (!transport.voters().isSet()) {
             return membership.peers();
         }
-        Stream<Member> proven = votersFirst(transport.connected().voters())
-                .map(peer -> new Member(peer.node(), peer.advertised(), peer.incarnation()));
+        List<Member> proven = votersFirst(transport.connected().voters())
+                .map(peer -> new Member(peer.node(), peer.advertised(), peer.incarnation()))
+                .toList();
         Stream<Member> named = namedByVoter.stream().flatMap(node -> living(node).stream());
-        Stream<Member> likely =
-                Stream.concat(named, claimingToVote()).distinct().filter(this::isUntried);
-        return Stream.concat(proven, likely).limit(VoterHints.NODES_MAX).toList();
+        List<Member> likely = Stream.concat(named, claimingToVote())
+                .distinct()
+                .filter(this::isUntried)
+                .toList();
+        Stream<Member> firstOfEach =
+                Stream.concat(proven.stream().limit(FANOUT), likely.stream().limit(FANOUT));
+        Stream<Member> others =
+                Stream.concat(proven.stream().skip(FANOUT), likely.stream().skip(FANOUT));
+        return Stream.concat(firstOfEach, others).limit(VoterHints.NODES_MAX).toList();
     }
 
     @Override
@@ -91,7 +99,7 @@ public final class VoterFinder implements Steppable {
     public long nanosUntilDue() {
         boolean isSearching = transport.voters().isSet()
                 && !transport.connected().hasVoter()
-                && !transport.connected().isEmpty()
+                && (!transport.connected().isEmpty() || membership.members().size() > 1)
                 && !membership.isVoter();
         if (!isSearching) {
             return NEVER;
@@ -114,7 +122,6 @@ public final class VoterFinder implements Steppable {
         }
     }
 
-    /** Older releases give no hints, so the first rounds also try any peers; later ones open no connections on the off chance. */
     private void search() {
         round++;
         lastRoundNanos = messenger.nanoTime();
@@ -123,10 +130,21 @@ public final class VoterFinder implements Steppable {
         toDial.clear();
         nextFew(transport.connected().all().stream().map(Hello::advertised)).forEach(this::askForHints);
         nextFew(claimingToVote().filter(this::isUntried).map(Member::address)).forEach(this::askForHints);
-        if (pauseNanos > PAUSE_MIN.toNanos() && pauseNanos < PAUSE_MAX.toNanos()) {
+        if (needsMorePeers()) {
             nextFew(membership.peers().stream().filter(this::isUntried).map(Member::address))
                     .forEach(this::askForHints);
         }
+    }
+
+    /**
+     * Older releases give no hints, so the first rounds also try any peers, unless enough are connected that search too: all nodes search at
+     * once when the voters are down. Later rounds do so only while no connection is open.
+     */
+    private boolean needsMorePeers() {
+        List<Hello> peers = transport.connected().all();
+        return pauseNanos > PAUSE_MIN.toNanos()
+                && (pauseNanos < PAUSE_MAX.toNanos() || peers.isEmpty())
+                && peers.stream().filter(Hello::wantsSignatures).count() < FANOUT;
     }
 
     /** Returns up to {@link #FANOUT} of the addresses, other ones in each round. */

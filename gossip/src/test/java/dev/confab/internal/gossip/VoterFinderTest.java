@@ -5,13 +5,16 @@ import static dev.confab.internal.gossip.ProtectedNode.VOTER;
 import static dev.confab.internal.gossip.ProtectedNode.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.membership.MembershipCodec;
 import dev.confab.internal.gossip.membership.MembershipMessage;
 import dev.confab.internal.gossip.membership.ProbePayload;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.VoterNames;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.Function;
@@ -22,6 +25,8 @@ import org.junit.jupiter.api.Test;
 final class VoterFinderTest {
 
     private static final String SUBJECT = "gossip.voters";
+    private static final MembershipMessage VOTES =
+            new MembershipMessage.Ack(1, new ProbePayload(Head.EMPTY, true), OptionalLong.empty(), List.of());
 
     private ProtectedNode node = new ProtectedNode("orders");
 
@@ -76,11 +81,34 @@ final class VoterFinderTest {
     }
 
     @Test
+    void shouldOpenNoConnectionIfEnoughPeersSearchToo() {
+        for (Hello peer : members(100, "orders").subList(0, VoterFinder.FANOUT)) {
+            node.listening.put(
+                    peer.advertised(),
+                    new Hello(
+                            "shop",
+                            peer.node(),
+                            peer.advertised(),
+                            peer.incarnation(),
+                            peer.peerIdentity(),
+                            peer.supportedRules(),
+                            true,
+                            "orders"));
+            node.dial(peer.advertised());
+        }
+
+        for (int round = 0; round < 10; round++) {
+            roundTrip(asked -> List.of());
+            node.nowNanos += node.finder.nanosUntilDue();
+        }
+
+        assertThat(node.dialled).hasSize(VoterFinder.FANOUT);
+    }
+
+    @Test
     void shouldTryWhoSaysThatItVotesUntilDisprovedAndTakeAVoterAtThatAddressLater() {
         Hello liar = member("a", "orders");
-        node.hear(
-                liar,
-                new MembershipMessage.Ack(1, new ProbePayload(Head.EMPTY, true), OptionalLong.empty(), List.of()));
+        node.hear(liar, VOTES);
         assertThat(node.finder.candidates()).containsExactly(record(liar));
 
         node.dial(liar.advertised());
@@ -89,6 +117,36 @@ final class VoterFinderTest {
         node.connected.onClosed(liar);
         node.connected.onOpened(liar.provenAs(VOTER));
         assertThat(node.finder.candidates()).containsExactly(record(liar));
+    }
+
+    /** With datagrams, a follower loses all its connections if they were to voters that have been replaced. */
+    @Test
+    void shouldSearchWithoutAnyConnectionButNotWithoutAnyMember() {
+        assertThat(node.finder.nanosUntilDue()).isEqualTo(Steppable.NEVER);
+        members(100, "orders");
+        Map<Address, Hello> later = Map.copyOf(node.listening);
+        node.listening.clear();
+        for (int round = 0; round < 10; round++) {
+            node.step(SUBJECT);
+            node.nowNanos += VoterFinder.PAUSE_MAX.toNanos();
+        }
+
+        node.listening.putAll(later);
+        Hello voter = member("voter", VOTER);
+        roundTrip(asked -> List.of(voter.node()));
+        node.step(SUBJECT);
+
+        assertThat(node.finder.candidates()).contains(record(voter));
+    }
+
+    /** Writes go to the first few candidates only. */
+    @Test
+    void shouldListWhoSaysThatItVotesEarlyIfAllNodesShareTheVotersCertificate() {
+        members(20, VOTER).forEach(node.connected::onOpened);
+        Hello voter = member("voter", VOTER);
+        node.hear(voter, "gossip.probes", MembershipCodec.encode(VOTES));
+
+        assertThat(node.finder.candidates()).element(VoterFinder.FANOUT).isEqualTo(record(voter));
     }
 
     @Test
