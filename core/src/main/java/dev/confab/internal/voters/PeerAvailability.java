@@ -4,7 +4,6 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.membership.NodeMetadata;
-import dev.confab.internal.gossip.transport.ConnectedPeers;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import java.time.Duration;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Who is there, by the failure detector, and with which disk, by what nodes said of themselves. A member of the group is away while the
  * failure detector says that it is gone, or does not know it, or its release does not support the cluster's rules, so that it cannot vote.
  * That is one node's opinion; that a seat is taken for it needs a majority of the voters, and the patience of {@link VoterPolicy}.
- * If only voters' certificates are believed, gossip does not count: a node is there while it is connected with such a certificate.
+ * If only voters' certificates are believed, gossip alone does not count: see {@link ConnectedVoters}.
  * Confined to the node loop.
  */
 final class PeerAvailability {
@@ -53,7 +52,7 @@ final class PeerAvailability {
     private final PeerId self;
     private final PeerProgress peerProgress;
     private final IntSupplier rules;
-    private final @Nullable ConnectedPeers connected;
+    private final @Nullable ConnectedVoters connected;
     private final Map<PeerId, Long> awaySinceNanos = new HashMap<>();
 
     /**
@@ -65,7 +64,7 @@ final class PeerAvailability {
             PeerId self,
             PeerProgress peerProgress,
             IntSupplier rules,
-            @Nullable ConnectedPeers connected) {
+            @Nullable ConnectedVoters connected) {
         this.members = members;
         this.connected = connected;
         this.self = self;
@@ -75,6 +74,14 @@ final class PeerAvailability {
 
     /** Takes note of who is away, so that a leader knows for how long. */
     void onTick(Voters voters, long nowNanos) {
+        if (connected != null) {
+            connected.check(
+                    voters.seats().stream()
+                            .map(seat -> seat.id().node())
+                            .filter(this::isReportedGone)
+                            .toList(),
+                    nowNanos);
+        }
         Set<PeerId> away = new HashSet<>();
         for (Voters.Seat seat : voters.seats()) {
             PeerId name = seat.id().node();
@@ -107,9 +114,7 @@ final class PeerAvailability {
     }
 
     private Collection<VoterId> disks() {
-        return connected == null
-                ? peerProgress.disks().values()
-                : connected.voters().stream().map(VoterId::of).toList();
+        return connected == null ? peerProgress.disks().values() : connected.disks();
     }
 
     /** One that was not noticed to be away before is so from now on, and not there. */
@@ -123,12 +128,16 @@ final class PeerAvailability {
     private boolean isThere(PeerId name) {
         if (connected != null) {
             return connected
-                    .voter(name)
+                    .named(name)
                     .filter(peer -> peer.supportedRules().version() >= rules.getAsInt())
                     .isPresent();
         }
+        return !isReportedGone(name) && !peerProgress.isTooOldFor(rules.getAsInt(), name);
+    }
+
+    private boolean isReportedGone(PeerId name) {
         MemberView row = members.get().get(name);
-        return row != null && !row.member().state().isGone() && !peerProgress.isTooOldFor(rules.getAsInt(), name);
+        return row == null || row.member().state().isGone();
     }
 
     private static Sight sight(VoterId id, @Nullable MemberView row, Duration absence) {

@@ -1,5 +1,6 @@
 package dev.confab.internal.voters;
 
+import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.Steppable;
@@ -42,6 +43,7 @@ public final class VoterProtocol implements Steppable {
     private static final String INVITE = "seats.invite";
     private static final String DIRECTORY = "seats.directory";
     private static final Duration SHORT = Duration.ofSeconds(2);
+    private static final Duration HUNG_MAX = Duration.ofHours(1);
     private static final long TIDY_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int VOTERS_MIN = 3;
     private static final int VOTERS_MAX = 7;
@@ -77,7 +79,7 @@ public final class VoterProtocol implements Steppable {
                 voterLifecycle.self().node(),
                 peerProgress,
                 voterLifecycle::rules,
-                transport.voters().isSet() ? transport.connected() : null);
+                transport.voters().isSet() ? new ConnectedVoters(transport.connected(), this::askLoop) : null);
         Supplier<VoterPolicy> policy = () -> new VoterPolicy(
                 target(context.options(), context.directory()),
                 context.options().voterPatience());
@@ -184,6 +186,11 @@ public final class VoterProtocol implements Steppable {
         return own == null
                 ? CompletableFuture.failedFuture(new IllegalStateException("this node is not in the group"))
                 : CompletableFuture.completedFuture(inThisEpoch(own.voters()));
+    }
+
+    /** The deadline is long because a question that was given up still counts against the other side's open requests. */
+    private CompletableFuture<byte[]> askLoop(Address voter) {
+        return transport.request(voter, VOTERS, new byte[0], HUNG_MAX);
     }
 
     private CompletableFuture<Voters> askVoters(PeerId peer) {

@@ -16,10 +16,12 @@ import dev.confab.internal.gossip.wire.SupportedRules;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +42,10 @@ final class PeerAvailabilityTest {
     private int rules = 1;
     private final PeerAvailability peerAvailability =
             new PeerAvailability(() -> members, PeerId.of("a"), peerProgress, () -> rules, null);
+    private final ConnectedPeers connected = new ConnectedPeers(VoterNames.of(List.of("config")));
+    private final List<CompletableFuture<?>> questions = new ArrayList<>();
+    private final PeerAvailability proven = new PeerAvailability(
+            () -> members, PeerId.of("a"), peerProgress, () -> 1, new ConnectedVoters(connected, this::ask));
 
     @Test
     void shouldCountFromWhenAVoterWasFirstHeldForDead() {
@@ -144,8 +150,6 @@ final class PeerAvailabilityTest {
 
     @Test
     void shouldGoByVotersConnectionsAndNotByGossipIfOnlyVotersAreBelieved() {
-        ConnectedPeers connected = new ConnectedPeers(VoterNames.of(List.of("config")));
-        PeerAvailability proven = new PeerAvailability(() -> members, PeerId.of("a"), peerProgress, () -> 1, connected);
         members("b", MemberState.LEFT);
         connected.onOpened(hello("b", 'b').provenAs("config"));
         for (Hello forged : List.of(hello("b", 'x'), hello("c", 'c'), hello("d", 'd'))) {
@@ -160,6 +164,37 @@ final class PeerAvailabilityTest {
                 .containsExactly(
                         new PeerAvailability.Sight(id("b"), Duration.ZERO, false, ""),
                         new PeerAvailability.Sight(id("c"), Duration.ofSeconds(4), false, ""));
+    }
+
+    @Test
+    void shouldCountAConnectedVoterAsAwayOnlyWhileGossipSaysSoAndItDoesNotAnswer() {
+        long patience = ConnectedVoters.PATIENCE.toNanos();
+        connected.onOpened(hello("b", 'b').provenAs("config"));
+        members("b", MemberState.ALIVE);
+        assertThat(isProvenThere(0)).isTrue();
+        assertThat(questions).isEmpty();
+
+        members("b", MemberState.DEAD);
+        assertThat(isProvenThere(0)).isTrue();
+        questions.get(0).complete(null);
+        assertThat(isProvenThere(patience)).isTrue();
+        assertThat(isProvenThere(2 * patience - 1)).isTrue();
+        assertThat(isProvenThere(2 * patience)).isFalse();
+        assertThat(questions).hasSize(2);
+
+        members("b", MemberState.ALIVE);
+        assertThat(isProvenThere(3 * patience)).isTrue();
+    }
+
+    private boolean isProvenThere(long nowNanos) {
+        proven.onTick(VOTERS, nowNanos);
+        return proven.others(VOTERS, nowNanos).stream()
+                .anyMatch(sight -> sight.id().equals(id("b")) && sight.isThere());
+    }
+
+    private CompletableFuture<?> ask(Address voter) {
+        questions.add(new CompletableFuture<>());
+        return questions.get(questions.size() - 1);
     }
 
     private Duration absence(String name, long nowNanos) {

@@ -1,6 +1,5 @@
 package dev.confab.internal.voters;
 
-import dev.confab.internal.gossip.transport.VoterNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,6 +23,7 @@ import dev.confab.internal.gossip.transport.InMemoryNetwork;
 import dev.confab.internal.gossip.transport.PeerIdentity;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.TransportOptions;
+import dev.confab.internal.gossip.transport.VoterNames;
 import dev.confab.internal.leader.CommitPublisher;
 import dev.confab.internal.local.ClusterBinding;
 import dev.confab.internal.local.DataDirectory;
