@@ -88,13 +88,14 @@ final class AccessTest {
         Map<String, Author> callers =
                 Map.of(ORDERS, orders.as("alice"), "user:ann", user("ann"), "group:ops", user("bob", "ops"));
         List<String> principals = callers.keySet().stream().sorted().toList();
+        List<Right> rights = List.of(Right.values());
         Map<List<String>, Right> granted = new HashMap<>();
         for (int step = 0; step < 120; step++) {
             String principal = principals.get(random.nextInt(principals.size()));
             String namespace = namespaces.get(random.nextInt(namespaces.size()));
             int action = random.nextInt(5);
             if (action == 0) {
-                Right right = Right.values()[random.nextInt(Right.values().length)];
+                Right right = rights.get(random.nextInt(rights.size()));
                 admin.grant(principal, namespace, right).join();
                 granted.put(List.of(principal, namespace), right);
             } else if (action == 1) {

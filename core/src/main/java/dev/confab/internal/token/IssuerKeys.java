@@ -14,8 +14,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +55,7 @@ final class IssuerKeys {
     /** Ends the wait for a read on time, even if the reader hangs in DNS or on a mount. */
     private final ScheduledThreadPoolExecutor timer;
 
-    private final AtomicReference<State> state;
+    private volatile State state; // written with the lock of this
 
     // Guarded by this.
     private @Nullable CompletableFuture<State> nextRead;
@@ -72,7 +72,7 @@ final class IssuerKeys {
         this.refreshAfter = KeySource.isFile(issuer) ? REFRESH_FILE : REFRESH_ADDRESS;
         this.nanoTime = nanoTime;
         this.pauseEndNanos = nanoTime.getAsLong();
-        this.state = new AtomicReference<>(new State(readFiles(), pauseEndNanos, null));
+        this.state = new State(readFiles(), pauseEndNanos, null);
         this.reader = executor(threads);
         this.timer = executor(threads);
     }
@@ -107,7 +107,7 @@ final class IssuerKeys {
 
     /** Whether a cached result that rests on this key still counts. Starts a refresh that is due, and does not wait for it. */
     boolean holds(KeySet.Key key) {
-        State known = state.get();
+        State known = state;
         if (isOlder(known, refreshAfter) || known.problem() != null) {
             var unused = read();
         }
@@ -119,7 +119,7 @@ final class IssuerKeys {
      * one failed: then each token would wait for a provider that is down.
      */
     CompletableFuture<KeySet.Key> signerOf(SignedToken token) {
-        State known = state.get();
+        State known = state;
         if (!isOlder(known, refreshAfter) || known.problem() != null) {
             Optional<KeySet.Key> signer = known.keys().signerOf(token).filter(this::holds);
             if (signer.isPresent()) {
@@ -145,7 +145,7 @@ final class IssuerKeys {
 
     /** Also starts another read if there is a problem, so that it ends even if no token arrives any more. */
     Optional<String> problem() {
-        String problem = state.get().problem();
+        String problem = state.problem();
         if (problem != null) {
             var unused = read();
         }
@@ -194,7 +194,7 @@ final class IssuerKeys {
             KeySet keys = source.read();
             String reason = keys.problem();
             String problem = reason == null ? null : describe(reason);
-            report(state.getAndSet(new State(keys, nanoTime.getAsLong(), problem)), problem);
+            report(replace(known -> new State(keys, nanoTime.getAsLong(), problem)), problem);
         } catch (IOException | RuntimeException e) {
             fail(reason(e));
         }
@@ -202,7 +202,14 @@ final class IssuerKeys {
 
     private void fail(String reason) {
         String problem = describe(reason);
-        report(state.getAndUpdate(known -> new State(known.keys(), known.readNanos(), problem)), problem);
+        report(replace(known -> new State(known.keys(), known.readNanos(), problem)), problem);
+    }
+
+    /** Returns the state before. */
+    private synchronized State replace(UnaryOperator<State> change) {
+        State before = state;
+        state = change.apply(before);
+        return before;
     }
 
     private void report(State before, @Nullable String problem) {
@@ -223,7 +230,7 @@ final class IssuerKeys {
             nextTimeout.cancel(false);
             pauseEndNanos = nanoTime.getAsLong() + READ_PAUSE.toNanos();
         }
-        read.complete(state.get());
+        read.complete(state);
     }
 
     private State closed() {
