@@ -1,5 +1,6 @@
 package dev.confab.internal.source;
 
+import dev.confab.access.PermissionDeniedException;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.text.Log;
 import dev.confab.model.ClosedException;
@@ -326,6 +327,9 @@ public final class FilePublisher {
                 || failure instanceof LimitExceededException excess && excess.isTemporary()) {
             backOff(nowNanos);
             reports.report(Kind.NO_QUORUM, "a leader must answer, none did; the source tries again by itself");
+        } else if (failure instanceof PermissionDeniedException) {
+            backOff(nowNanos);
+            reports.report(Kind.REFUSED, failure.getMessage() + "; the source tries again by itself");
         } else {
             isOpen = false;
             isForced = false;

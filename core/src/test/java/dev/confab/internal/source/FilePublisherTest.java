@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.confab.access.PermissionDeniedException;
+import dev.confab.access.Right;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.SystemNamespaces;
@@ -316,6 +318,20 @@ final class FilePublisherTest {
         assertThat(village.commits).hasSize(1);
         assertThat(village.value(ORDERS, "n")).isEqualTo("2");
         assertThat(node.filePublisher.status().problem()).isEmpty();
+    }
+
+    @Test
+    void shouldPublishByItselfOnceItHasTheGrant() throws IOException {
+        Village.Node node = village.file(ImportMode.REPLACE, UnaryOperator.identity());
+        village.failure = new PermissionDeniedException("cert:orders", ORDERS, Right.WRITE);
+        node.write("orders.properties", "n=1\n");
+        village.passSeconds(100);
+        assertThat(node.problems).extracting(SourceProblem::kind).containsExactly(Kind.REFUSED);
+
+        village.failure = null;
+        village.pass(Duration.ofNanos(FilePublisher.BACKOFF_MOST_NANOS));
+
+        assertThat(village.value(ORDERS, "n")).isEqualTo("1");
     }
 
     @Test
