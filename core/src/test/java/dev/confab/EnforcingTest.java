@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.access.AccessMode;
+import dev.confab.access.Right;
 import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestCluster;
 import dev.confab.testing.TestIssuer;
@@ -41,7 +42,7 @@ final class EnforcingTest {
     }
 
     @Test
-    void shouldWarnOnANodeThatBelievesEveryMemberOfAnEnforcingCluster(@TempDir Path home) {
+    void shouldWarnOfMissingOptionsWhileEnforcing(@TempDir Path home) {
         try (TestCluster cluster = TestCluster.of(home, 3).believingOnlyVoters().startAll()) {
             cluster.node(0).access().enforce().join();
 
@@ -51,6 +52,12 @@ final class EnforcingTest {
             await().atMost(PATIENCE)
                     .untilAsserted(() ->
                             assertThat(careless.status().problem().orElse("")).contains("believes every member"));
+
+            cluster.node(0).access().grant("group:ops", "prod", Right.WRITE).join();
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(cluster.node(0).status().problem().orElse(""))
+                                    .contains("this voter accepts no tokens"));
         }
     }
 }

@@ -46,13 +46,14 @@ final class OptionsSurvey {
     }
 
     private CompletableFuture<String> ask(PeerId voter) {
-        return gossip.addressOf(voter)
+        return gossip.addressOfVoter(voter)
                 .map(address -> transport
                         .request(address, SUBJECT, new byte[0], ANSWER_MAX)
                         .thenApply(answer -> "has " + new String(answer, UTF_8))
                         .exceptionally(failure ->
                                 "did not answer (" + Failures.unwrap(failure).getMessage() + ")"))
-                .orElseGet(() -> CompletableFuture.completedFuture("has no known address"));
+                .orElseGet(() -> CompletableFuture.completedFuture(
+                        "did not answer (it is not connected with a voter's certificate)"));
     }
 
     private static String describe(Map<String, CompletableFuture<String>> answers) {

@@ -30,6 +30,7 @@ public final class Permissions {
     private static final String CERTIFICATE = "cert:";
 
     private final NodeContext context;
+    private final VoterLifecycle voting;
     private final Writer writer;
     private final TokenVerifier verifier;
     private final LeaderQuestions leader;
@@ -37,6 +38,7 @@ public final class Permissions {
 
     public Permissions(NodeContext context, VoterLifecycle voting, Writer writer, TokenVerifier verifier) {
         this.context = context;
+        this.voting = voting;
         this.writer = writer;
         this.verifier = verifier;
         this.leader = new LeaderQuestions(
@@ -121,13 +123,27 @@ public final class Permissions {
         return context.replica().state().settings().version();
     }
 
-    /** What is wrong with this node's options or the keys of an issuer. */
+    /** What is wrong with this node's options or the keys of an issuer. {@code enforce()} compares the options, but a restart can lose them. */
     public Optional<String> problem() {
-        return !voters().isSet() && grants().mode() == AccessMode.ENFORCING
-                ? Optional.of(
-                        "the cluster enforces grants, but this node believes every member, so any of them can forge changes for it;"
-                                + " start it with Tls.voters(...)")
-                : verifier.problem();
+        if (grants().mode() != AccessMode.ENFORCING) {
+            return verifier.problem();
+        } else if (!voters().isSet()) {
+            return Optional.of(
+                    "the cluster enforces grants, but this node believes every member, so any of them can forge changes for it"
+                            + (voting.isVoting()
+                                    ? ", and while it leads it denies voters' certificates and tokens"
+                                    : "")
+                            + "; start it with Tls.voters(...)");
+        } else if (voting.isVoting() && context.options().tokenIssuers().isEmpty() && hasGrantsForTokens()) {
+            return Optional.of(
+                    "users or groups have grants, but this voter accepts no tokens, so they cannot write while it leads;"
+                            + " start it with tokens(...), or revoke those grants");
+        }
+        return verifier.problem();
+    }
+
+    private boolean hasGrantsForTokens() {
+        return grants().all().stream().anyMatch(grant -> !grant.principal().startsWith("cert:"));
     }
 
     /** Fails what is still awaited. Idempotent. */
