@@ -43,6 +43,7 @@ public final class PermissionDeniedException extends RuntimeException {
         return principal.isEmpty()
                 ? missing + "permissions need TLS, with the voters' certificates named"
                 : missing + "an administrator can give it with access().grant(\"" + principal + "\", \"" + namespace
-                        + "\", Right." + right + ")";
+                        + "\", Right." + right + ")"
+                        + (right == Right.ADMIN ? ". A voter's certificate needs no grant, if it sends no token" : "");
     }
 }

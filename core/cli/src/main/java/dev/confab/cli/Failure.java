@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.access.PermissionDeniedException;
+import dev.confab.access.Right;
 import dev.confab.history.HistoryGoneException;
 import dev.confab.internal.text.Escapes;
 import dev.confab.model.IndeterminateWriteException;
@@ -59,6 +60,7 @@ final class Failure {
     private static String denial(PermissionDeniedException denied) {
         String who = denied.principal().isEmpty() ? "a node without TLS" : Escapes.line(denied.principal());
         return "denied: " + who + " needs " + GrantTexts.right(denied.right(), denied.namespace())
+                + (denied.right() == Right.ADMIN ? ", or a voter's certificate without a token" : "")
                 + GrantTexts.command(denied.principal(), denied.namespace(), denied.right())
                         .map(command -> "; an administrator can give it with: " + command)
                         .orElse(", which no grant can give");

@@ -54,7 +54,7 @@ public final class NodeAudience {
                     ? "it is not among the " + rollout.plan().audience()
                     : "it is a command";
         }
-        return "no step has included it yet; readers come first, voters come last, and only a minority of them"
-                + (access.isEnforced() ? "; it needs " + access.right() : "");
+        return (access.isEnforced() ? "it lacks " + access.right() + ", or " : "")
+                + "no step has included it yet; readers come first, voters come last, and only a minority of them";
     }
 }

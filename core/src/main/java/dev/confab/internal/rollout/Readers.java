@@ -71,11 +71,12 @@ final class Readers {
     /** Names the keys that only nodes without READ read, and the grant that these need; empty if there are no such keys. */
     Optional<String> missingGrant(RolloutAccess access) {
         BitSet unread = unread();
-        List<String> certificates = claims.keySet().stream()
-                .filter(certificate -> claims.get(certificate).intersects(unread))
+        List<String> certificates = claims.entrySet().stream()
+                .filter(claim -> claim.getValue().intersects(unread))
+                .map(Map.Entry::getKey)
                 .toList();
         BitSet claimed = new BitSet();
-        certificates.forEach(certificate -> claimed.or(claims.get(certificate)));
+        claims.values().forEach(claimed::or);
         claimed.and(unread);
         return claimed.isEmpty()
                 ? Optional.empty()

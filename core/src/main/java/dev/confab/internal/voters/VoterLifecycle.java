@@ -230,7 +230,10 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         leave();
         blockedVoter.begin(System.nanoTime());
         certificateObjection()
-                .ifPresent(why -> log.warn("[{}] follows without a vote: to vote, {}", self().node(), why));
+                .ifPresent(why -> log.warn(
+                        "[{}] follows without a vote, as an application should; if it is meant to vote, {}",
+                        self().node(),
+                        why));
     }
 
     /** A renewal may change the name of this node's certificate, either way. */

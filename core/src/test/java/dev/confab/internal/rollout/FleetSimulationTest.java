@@ -72,7 +72,7 @@ final class FleetSimulationTest {
     @Test
     void shouldRunTheSameWithMembersThatLackRead() {
         seeds().limit(Integer.getInteger("simulation.seeds", 24)).forEach(seed -> {
-            Effect effect = Effect.values()[seed % Effect.values().length];
+            Effect effect = List.of(Effect.values()).get(seed % Effect.values().length);
             Scenario alone = new Scenario(seed, effect, Rules.GRANTS).enforce().run();
             Scenario disturbed = new Scenario(seed, effect, Rules.GRANTS)
                     .enforce()
