@@ -10,7 +10,7 @@ import java.util.Set;
  *     {@code scheduled} for a change that takes effect later, {@code rollout} and its {@code candidate}, {@code grant},
  *     {@code access-mode}, or what else Confab keeps of the namespace
  * @param namespace the one that it concerns, {@code .confab/*} for all, or {@code *} for a grant or the mode; empty for a scheduled change or rollout, which may concern several
- * @param key the key, the label's name, the principal of a grant, or the id of the scheduled change or rollout; empty where it concerns the namespace as a whole
+ * @param key the key, the label's name, the principal of a grant, or the id of the scheduled change or rollout; empty if it concerns the namespace as a whole
  * @param before absent where there was none, and where the change was refused
  * @param after absent where it was removed, and where the change was refused
  */

@@ -20,7 +20,7 @@ final class GrantTextsTest {
     private static final String CHARACTERS = "xz/-:@ '\"\\$`(){},;&|*?~#!=é";
 
     @Test
-    @DisabledOnOs(OS.WINDOWS) // it has no sh
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no sh")
     @SuppressWarnings("OrphanedFormatString") // the shell's printf
     void shouldSuggestACommandThatAShellReadsAsExactlyThatGrant(@TempDir Path home) throws Exception {
         Random random = new Random(SEED);

@@ -50,7 +50,7 @@ final class TokenSourceTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS) // it has no mkfifo
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no mkfifo")
     @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void shouldReadAPipeOnlyOnce() throws Exception {
         String pipe = home.resolve("pipe").toString();

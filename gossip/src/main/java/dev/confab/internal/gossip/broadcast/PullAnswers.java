@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers those who are behind: with entries where it can, with a snapshot where it must. To a peer that believes only voters, a follower
+ * Answers those who are behind: with entries if it can, else with a snapshot. To a peer that believes only voters, a follower
  * sends only entries that end at a signature. Confined to the node loop.
  */
 final class PullAnswers {
