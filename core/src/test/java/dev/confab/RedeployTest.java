@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** An application in a container that lives on when the application is undeployed. */
 @Tag("cluster")
+@Tag("slow")
 final class RedeployTest {
 
     @TempDir

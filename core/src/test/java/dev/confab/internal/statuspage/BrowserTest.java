@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The status page in a real browser, of one of three voters. With {@code -Dconfab.screenshot=true} it writes the picture in the manual.
  */
 @Tag("cluster")
+@Tag("slow")
 final class BrowserTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** The example as a newcomer runs it: a JVM without flags. */
 @Tag("cluster")
+@Tag("slow")
 final class GrayReleaseTest {
 
     @Test
