@@ -10,6 +10,9 @@ import io.atomix.utils.time.WallClockTimestamp;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** The engine's snapshots on a {@link SnapshotDirectory}. Thread-safe: they are taken on one thread and sent on another. */
@@ -20,10 +23,14 @@ final class RaftSnapshots extends SnapshotStore {
 
     private static final long TERM_MAX = Long.MAX_VALUE / 2;
 
+    private static final long CLOSE_SECONDS_MAX = 1;
+
     private final SnapshotDirectory directory;
     private final RaftJournal log;
     private final DiskGuard disk;
+    private final Lock writing = new ReentrantLock();
     private volatile @Nullable RaftSnapshot current;
+    private volatile boolean isClosed;
 
     RaftSnapshots(SnapshotDirectory directory, RaftJournal log, DiskGuard disk) {
         this.directory = directory;
@@ -84,7 +91,7 @@ final class RaftSnapshots extends SnapshotStore {
     }
 
     void store(Position position, RaftSnapshot.Content content) {
-        disk.run(() -> {
+        write(() -> {
             try (SnapshotDraft draft = directory.begin(position.index(), position.term())) {
                 for (ByteBuffer page : content.bytes().pages(content.length())) {
                     draft.write(page);
@@ -126,10 +133,33 @@ final class RaftSnapshots extends SnapshotStore {
         RaftSnapshot newest = current;
         if (newest == null || newest.index() < snapshot.index()) {
             current = (RaftSnapshot) snapshot;
-            disk.run(() -> directory.deleteBelow(snapshot.index()));
+            write(() -> directory.deleteBelow(snapshot.index()));
         }
     }
 
+    /** Throws after {@link #close}, so that the engine never counts on a snapshot that is not stored. */
+    private void write(DiskGuard.Change change) {
+        writing.lock();
+        try {
+            if (isClosed) {
+                throw new IllegalStateException("the ledger is closed");
+            }
+            disk.run(change);
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    /** Waits for a snapshot that is being written. The engine does not, and the directory may be deleted or reopened right after. */
     @Override
-    public void close() {}
+    public void close() {
+        isClosed = true;
+        try {
+            if (writing.tryLock(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {
+                writing.unlock();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
 }

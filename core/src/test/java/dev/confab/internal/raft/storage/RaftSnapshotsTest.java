@@ -1,6 +1,7 @@
 package dev.confab.internal.raft.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.confab.internal.journal.Position;
 import dev.confab.internal.raft.LedgerFixtures;
@@ -64,6 +65,18 @@ class RaftSnapshotsTest {
         assertThat(files.acknowledgedPositionStore().snapshot()).isEqualTo(new Position(7, 2));
         assertThat(files.openSnapshotStore().getCurrentSnapshot().openReader().readLong())
                 .isEqualTo(42);
+    }
+
+    @Test
+    void shouldNotTouchTheDirectoryAfterClose() {
+        taken(1, new WallClockTimestamp()).persist().complete();
+        Snapshot late = taken(2, new WallClockTimestamp());
+
+        files.openSnapshotStore().close();
+
+        assertThatIllegalStateException().isThrownBy(late::persist);
+        open();
+        assertThat(files.openSnapshotStore().getCurrentSnapshot().index()).isEqualTo(1);
     }
 
     private Snapshot taken(long index, WallClockTimestamp clock) {
