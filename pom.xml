@@ -36,6 +36,7 @@
 
     <!-- What we run on. -->
     <atomix.version>3.1.12</atomix.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <caffeine.version>3.3.1</caffeine.version>
     <guava.version>33.4.8-jre</guava.version>
     <jackson.version>3.2.4</jackson.version>
@@ -59,6 +60,7 @@
     <nullaway.version>0.14.4</nullaway.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <spring-framework.version>7.0.10</spring-framework.version>
+    <tink.version>1.24.0</tink.version>
 
     <!-- Rounds under faults run by hand only: -Psoak. -->
     <confab.tests/>
@@ -212,6 +214,16 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
         <version>${nimbus-jose-jwt.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.crypto.tink</groupId>
+        <artifactId>tink</artifactId>
+        <version>${tink.version}</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>

@@ -86,6 +86,11 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
       <optional>true</optional>
@@ -144,6 +149,26 @@
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- A second implementation of HPKE, to test ours against. -->
+      <groupId>com.google.crypto.tink</groupId>
+      <artifactId>tink</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>com.google.http-client</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.code.findbugs</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
@@ -377,7 +402,7 @@
             <configuration>
               <outputDirectory>${project.build.directory}/it/beside</outputDirectory>
               <includeScope>runtime</includeScope>
-              <excludeGroupIds>io.atomix,org.objenesis,org.ow2.asm,com.google.guava,com.google.j2objc,org.apache.commons,com.typesafe,io.github.classgraph,org.snakeyaml,tools.jackson.core,dev.harrel,com.nimbusds,org.springframework,org.springframework.boot,io.micrometer,org.hdrhistogram,org.latencyutils,commons-logging</excludeGroupIds>
+              <excludeGroupIds>io.atomix,org.objenesis,org.ow2.asm,com.google.guava,com.google.j2objc,org.apache.commons,com.typesafe,io.github.classgraph,org.snakeyaml,tools.jackson.core,dev.harrel,com.nimbusds,org.bouncycastle,org.springframework,org.springframework.boot,io.micrometer,org.hdrhistogram,org.latencyutils,commons-logging</excludeGroupIds>
               <excludeArtifactIds>kryo,reflectasm,minlog,netty-codec,netty-codec-compression,netty-codec-protobuf,netty-codec-marshalling</excludeArtifactIds>
             </configuration>
           </execution>

@@ -19,6 +19,7 @@ module dev.confab {
     requires static com.nimbusds.jose.jwt;
     requires static dev.harrel.jsonschema;
     requires static micrometer.core;
+    requires static org.bouncycastle.provider;
     requires static org.snakeyaml.engine;
     requires static tools.jackson.core;
 
@@ -41,6 +42,7 @@ module dev.confab {
     exports dev.confab.rollout;
     exports dev.confab.runtime;
     exports dev.confab.schema;
+    exports dev.confab.sealing;
     exports dev.confab.settings;
     exports dev.confab.source;
     exports dev.confab.spring;

@@ -74,6 +74,11 @@ public final class Author {
         return new Access(context);
     }
 
+    /** As {@link Confab#sealing}, for this author. */
+    public Sealing sealing(String prefix) {
+        return new Sealing(context, prefix);
+    }
+
     /** As {@link Confab#promote}, for this author. */
     public CompletableFuture<Void> promote(String node) {
         return context.answer(by -> voters().promote(PeerId.of(node), by, context.deadline()));

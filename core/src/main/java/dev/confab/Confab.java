@@ -41,6 +41,7 @@ import dev.confab.runtime.ConnectionListener;
 import dev.confab.runtime.PeerListener;
 import dev.confab.runtime.Recovered;
 import dev.confab.runtime.Restored;
+import dev.confab.sealing.PublicSealKey;
 import dev.confab.settings.Rejection;
 import dev.confab.source.FileSource;
 import dev.confab.source.FileSourceOptions;
@@ -54,6 +55,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -328,6 +331,26 @@ public final class Confab implements AutoCloseable {
     /** Returns the cluster's grants, to read them and to change them with this node's certificate. */
     public Access access() {
         return self.access();
+    }
+
+    /**
+     * Returns the encryption of that namespace and all below it.
+     *
+     * @throws IllegalArgumentException if the prefix has a wildcard or an empty segment
+     */
+    public Sealing sealing(String prefix) {
+        return self.sealing(prefix);
+    }
+
+    /** The sealed prefixes that this node knows, each with its present key. */
+    public SortedMap<String, PublicSealKey> sealedPrefixes() {
+        SortedMap<String, PublicSealKey> keys = new TreeMap<>();
+        node.reads()
+                .stableState()
+                .seals()
+                .all()
+                .forEach(seal -> keys.put(seal.prefix(), PublicSealKey.raw(seal.rawPublicKey())));
+        return keys;
     }
 
     /**

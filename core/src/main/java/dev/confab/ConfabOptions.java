@@ -13,9 +13,11 @@ import dev.confab.internal.gossip.transport.TlsAccess;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.TransportSecurity;
 import dev.confab.internal.replica.Bundle;
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Limits;
 import dev.confab.internal.statuspage.PageOptions;
 import dev.confab.model.Limit;
+import dev.confab.sealing.SealKey;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -81,6 +83,7 @@ public final class ConfabOptions {
         private @Nullable Tls tls;
         private @Nullable ClusterSecret secret;
         private final List<TokenIssuer> tokenIssuers = new ArrayList<>();
+        private Keyring keyring = Keyring.EMPTY;
         private boolean isInsecure;
         private boolean isSingle;
         private Durability durability = Durability.FSYNC;
@@ -277,6 +280,17 @@ public final class ConfabOptions {
             return tokens(TokenIssuer.of(issuer, audience, keys));
         }
 
+        /**
+         * Decrypts the values under that {@linkplain Sealing sealed} prefix with this key. Call it once for each key: during a rotation, with
+         * the old and the new one. This node then never sends plaintext there, so its writes fail until the prefix is sealed. Voters need no key.
+         *
+         * @throws IllegalArgumentException if the prefix has a wildcard or an empty segment
+         */
+        public Builder unseal(String prefix, SealKey key) {
+            keyring = keyring.with(prefix, Objects.requireNonNull(key, "key"));
+            return this;
+        }
+
         /** Lets the node listen beyond loopback without TLS: whoever reaches the port can read and write everything. */
         public Builder insecure() {
             this.isInsecure = true;
@@ -424,7 +438,8 @@ public final class ConfabOptions {
                     bundle,
                     liveWithin,
                     history,
-                    tokenIssuers);
+                    tokenIssuers,
+                    keyring);
             PageOptions page = statusPage == null ? null : new PageOptions(statusPage, isStatusPageShownBeyondLoopback);
             return new ConfabOptions(options, writeDeadline, liveStartWithin, page);
         }

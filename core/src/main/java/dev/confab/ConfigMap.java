@@ -140,6 +140,11 @@ public final class ConfigMap extends ConfigView {
         return namespace().size();
     }
 
+    /** Whether this namespace is under a {@linkplain Sealing sealed} prefix, as far as this node knows. */
+    public boolean isSealed() {
+        return readableState.state().seals().covers(name);
+    }
+
     /** Sets the key, whether it exists or not. */
     public CompletableFuture<Outcome.Committed> put(String key, String value) {
         return put(new Operation.Put(name, key, value));

@@ -7,6 +7,7 @@ import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.TransportSecurity;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.replica.Layers;
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Limits;
 import dev.confab.internal.state.Operation;
@@ -102,7 +103,8 @@ final class SettingChange implements Harness {
                 null,
                 Duration.ofSeconds(20),
                 HistoryOptions.DEFAULT,
-                List.of());
+                List.of(),
+                Keyring.EMPTY);
         Node node = Node.start(options);
         node.awaitReady(LocalCluster.PATIENCE);
         return node;

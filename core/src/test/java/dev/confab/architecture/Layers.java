@@ -26,6 +26,7 @@ public final class Layers {
             "dev.confab.rollout",
             "dev.confab.runtime",
             "dev.confab.schema",
+            "dev.confab.sealing",
             "dev.confab.settings",
             "dev.confab.source",
             "dev.confab.spring",
@@ -39,6 +40,7 @@ public final class Layers {
             Set.of("access", "text"),
             Set.of("concurrent", "gossip.wire", "journal", "schema"),
             Set.of("gossip.broadcast", "gossip.membership", "gossip.transport", "state", "validation"),
+            Set.of("seal"),
             Set.of("format", "gossip", "raft", "replica", "source", "token"),
             Set.of("history", "watch"),
             Set.of("settings"),
@@ -66,6 +68,7 @@ public final class Layers {
                     "local",
                     "node",
                     "replica",
+                    "seal",
                     "settings",
                     "state"));
 
@@ -77,6 +80,8 @@ public final class Layers {
             "validation",
             Pattern.compile("com\\.nimbusds(\\..*)?"),
             "token",
+            Pattern.compile("org\\.bouncycastle(\\..*)?"),
+            "seal",
             Pattern.compile("io\\.atomix(\\..*)?"),
             "raft",
             Pattern.compile("com\\.esotericsoftware\\.(?!kryo\\.kryo5(\\.|$)).*"),
@@ -100,6 +105,7 @@ public final class Layers {
             "dev.confab.internal.state.access",
             "dev.confab.internal.state.codec",
             "dev.confab.internal.state.rollout",
+            "dev.confab.internal.state.seal",
             "dev.confab.internal.validation");
 
     /** Get their clock through a constructor. */

@@ -9,6 +9,7 @@ import dev.confab.internal.gossip.membership.NodeMetadata;
 import dev.confab.internal.gossip.membership.Seed;
 import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.replica.Bundle;
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Limits;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param liveWithin how old a view may be to count as live
  * @param history the bounds of what the node remembers
  * @param tokenIssuers whose tokens the node accepts while it leads
+ * @param keyring the private keys for sealed values
  */
 public record NodeOptions(
         String cluster,
@@ -50,7 +52,8 @@ public record NodeOptions(
         @Nullable Bundle bundle,
         Duration liveWithin,
         HistoryOptions history,
-        List<TokenIssuer> tokenIssuers) {
+        List<TokenIssuer> tokenIssuers,
+        Keyring keyring) {
 
     public NodeOptions {
         seeds = List.copyOf(seeds);

@@ -5,6 +5,7 @@ import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.PersistentMap;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.Candidates;
+import dev.confab.internal.state.seal.SealedText;
 import dev.confab.model.VersionedValue;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -160,6 +161,21 @@ public final class LayeredValues {
     /** The name of the layer that a key comes from which counts. */
     public String layerNameOf(String key) {
         return layers.name(layerOf(key));
+    }
+
+    /** The namespace that supplies that key if it is under a sealed prefix, so that its value is a secret; else null. */
+    public @Nullable String sealedNamespaceOf(String key) {
+        String counting = state.seals().isEmpty() ? null : counting(key);
+        int at = counting == null ? -1 : layerOf(counting) - layers.overrides().size();
+        return at >= 0 && state.seals().covers(namespaces().get(at))
+                ? namespaces().get(at)
+                : null;
+    }
+
+    /** Whether the text of that key is ciphertext, because this node could not decrypt it. */
+    public boolean isCiphertext(String key) {
+        String value = value(key);
+        return value != null && SealedText.isSealed(value) && sealedNamespaceOf(key) != null;
     }
 
     /** Whether a layer above that namespace has the key. */

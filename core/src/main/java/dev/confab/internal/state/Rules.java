@@ -14,7 +14,7 @@ import dev.confab.internal.schema.Spellings;
  *   <tr><td>1</td><td>0.1.0</td><td></td></tr>
  *   <tr><td>2</td><td>0.2.0</td><td>upgrading the rules, changing limits</td></tr>
  *   <tr><td>3</td><td>0.2.0</td><td>rollouts</td></tr>
- *   <tr><td>4</td><td>0.3.0</td><td>a rule of a schema covers other spellings of its key; holders of a rollout are replaced within a step; grants</td></tr>
+ *   <tr><td>4</td><td>0.3.0</td><td>a rule of a schema covers other spellings of its key; holders of a rollout are replaced within a step; grants; sealed prefixes</td></tr>
  * </table>
  */
 public final class Rules {
@@ -33,6 +33,9 @@ public final class Rules {
 
     /** The first whose log says who sent each command, and whose voters check grants. */
     public static final int GRANTS = 4;
+
+    /** The first that have sealed prefixes. */
+    public static final int SEALING = 4;
 
     /** The newest that this release supports. */
     public static final SupportedRules NEWEST = new SupportedRules(SPELLINGS, "0.3.0");

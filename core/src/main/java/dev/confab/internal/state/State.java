@@ -3,6 +3,7 @@ package dev.confab.internal.state;
 import dev.confab.gossip.wire.Head;
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.state.rollout.Candidates;
+import dev.confab.internal.state.seal.Seals;
 import dev.confab.model.ChainMismatchException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,6 +32,9 @@ public final class State {
     private final long bytes;
     private final State stable;
     private final List<Candidates> candidates;
+
+    /** Read on first use, and handed on to later states; racy on purpose, for every value it can have is right. */
+    private @Nullable Seals seals;
 
     public State(Head head, Instant time, ClusterSettings settings, PersistentMap<Namespace> namespaces, long bytes) {
         this.head = head;
@@ -82,6 +86,16 @@ public final class State {
                 : namespace(SystemNamespaces.schema(namespace)).schema();
     }
 
+    /** The sealed prefixes. */
+    public Seals seals() {
+        Seals known = stable.seals;
+        if (known == null) {
+            known = Seals.read(stable);
+            stable.seals = known;
+        }
+        return known;
+    }
+
     /** Returns the names of all namespaces that ever had a key, sorted. */
     public List<String> namespaceNames() {
         return namespaces.sortedKeys();
@@ -121,24 +135,30 @@ public final class State {
     State applyVerified(Commit commit) {
         PersistentMap.Edit<Namespace> edited = namespaces.edit();
         long newBytes = bytes;
+        boolean keepsSeals = commit.settings().isEmpty();
         for (Map.Entry<String, List<Change>> changed :
                 byNamespace(commit.changes()).entrySet()) {
             Namespace before = namespace(changed.getKey());
             Namespace after = before.apply(changed.getValue(), commit.revision());
             newBytes += after.bytes() - before.bytes();
             edited.put(changed.getKey(), after);
+            keepsSeals &= !SystemNamespaces.isSealed(changed.getKey());
         }
-        return new State(commit.head(), commit.time(), commit.settings().orElse(settings), edited.build(), newBytes);
+        State next =
+                new State(commit.head(), commit.time(), commit.settings().orElse(settings), edited.build(), newBytes);
+        next.seals = keepsSeals ? seals : null;
+        return next;
     }
 
     /**
-     * Returns the applications' values outside of any history: with the empty head, and each with version 0 and revision 0, as no commit
+     * Returns the applications' values and their seals outside of any history: with the empty head, and each with version 0 and revision 0, as no commit
      * wrote it. So any real state is later, and a compare-and-set by what was read here finds a key that is new or fails.
      */
     public State withoutHistory() {
         PersistentMap.Edit<Namespace> bare = PersistentMap.<Namespace>empty().edit();
         namespaces.forEach((name, namespace) -> {
-            if (namespace.size() > 0 && !SystemNamespaces.isReserved(name)) {
+            boolean isSeal = SystemNamespaces.isSealed(name) && !seals().isEmpty();
+            if (namespace.size() > 0 && (isSeal || !SystemNamespaces.isReserved(name))) {
                 bare.put(name, namespace.withoutHistory());
             }
         });

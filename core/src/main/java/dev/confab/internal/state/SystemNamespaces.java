@@ -42,7 +42,19 @@ public final class SystemNamespaces {
 
     private static final String ACCESS = PREFIX + "access/";
 
+    private static final String SEALED = PREFIX + "sealed/";
+
     private SystemNamespaces() {}
+
+    /** Holds the public key of that sealed prefix. */
+    public static String sealed(String prefix) {
+        return SEALED + prefix;
+    }
+
+    /** Whether it is one of {@link #sealed}. */
+    public static boolean isSealed(String namespace) {
+        return namespace.startsWith(SEALED);
+    }
 
     /** Holds the grants for that namespace: principal to right. */
     public static String access(String namespace) {

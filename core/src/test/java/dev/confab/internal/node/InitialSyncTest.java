@@ -15,6 +15,7 @@ import dev.confab.internal.local.Readiness;
 import dev.confab.internal.local.TransportSecurity;
 import dev.confab.internal.raft.Answer;
 import dev.confab.internal.replica.Replica;
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.Limits;
@@ -127,7 +128,8 @@ final class InitialSyncTest {
                 null,
                 Duration.ofSeconds(20),
                 HistoryOptions.DEFAULT,
-                List.of());
+                List.of(),
+                Keyring.EMPTY);
     }
 
     private static final class Nothing implements CatchUp {

@@ -39,6 +39,7 @@ import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaLimits;
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Limits;
 import dev.confab.internal.state.State;
 import dev.confab.internal.watch.ListenerRegistry;
@@ -183,7 +184,8 @@ final class VoterLifecycleTest {
                 null,
                 Duration.ofSeconds(20),
                 HistoryOptions.DEFAULT,
-                List.of());
+                List.of(),
+                Keyring.EMPTY);
     }
 
     private FoundingRecord founding() {

@@ -86,7 +86,7 @@ final class Requirements {
                 case LABELS, EXPIRY -> all.add(new InNamespace(subject, Right.WRITE));
                 case SCHEMAS -> all.add(new InNamespace(subject, Right.SCHEMA));
                 case SCHEDULED -> cancelled.add(operation.key());
-                case GRANTS -> all.add(new Admin(subject));
+                case GRANTS, SEALS -> all.add(new Admin(subject));
                 case ACCESS_MODE -> all.add(new Admin(Grant.EVERYTHING));
                 default -> all.add(new Leader(namespace));
             }

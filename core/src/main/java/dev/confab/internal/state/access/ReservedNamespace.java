@@ -21,6 +21,7 @@ enum ReservedNamespace {
     // lost the right.
     GRANTS(SystemNamespaces.access(""), CommandKind.UPDATE),
     ACCESS_MODE(SystemNamespaces.ACCESS_MODE, CommandKind.UPDATE),
+    SEALS(SystemNamespaces.sealed(""), CommandKind.UPDATE),
     ROLLOUTS(SystemNamespaces.ROLLOUTS),
     ENDED_ROLLOUTS(SystemNamespaces.ENDED_ROLLOUTS),
     CANDIDATES(SystemNamespaces.candidates("")),

@@ -1,0 +1,90 @@
+package dev.confab.internal.seal;
+
+import dev.confab.internal.state.seal.Prefixes;
+import dev.confab.internal.state.seal.SealedText;
+import dev.confab.sealing.SealKey;
+import dev.confab.sealing.SealedException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The private keys of a node, each for a prefix. Immutable. */
+public final class Keyring {
+
+    public static final Keyring EMPTY = new Keyring(List.of());
+
+    private final List<Entry> entries;
+
+    private record Entry(String prefix, SealKey key) {}
+
+    private Keyring(List<Entry> entries) {
+        this.entries = entries;
+    }
+
+    /** Returns these keys and that one. */
+    public Keyring with(String prefix, SealKey key) {
+        return new Keyring(Stream.concat(entries.stream(), Stream.of(new Entry(Prefixes.require(prefix), key)))
+                .toList());
+    }
+
+    public boolean isEmpty() {
+        return entries.isEmpty();
+    }
+
+    /** The prefixes for which it has a key, sorted. */
+    public List<String> prefixes() {
+        return entries.stream().map(Entry::prefix).distinct().sorted().toList();
+    }
+
+    /** Whether it has any key for that namespace, which need not be sealed yet. */
+    public boolean covers(String namespace) {
+        return !entries.isEmpty() && keysFor(namespace).findAny().isPresent();
+    }
+
+    /** Whether it has that key for that namespace. */
+    public boolean has(String namespace, String keyId) {
+        return find(namespace, keyId).isPresent();
+    }
+
+    /** Decrypts a {@linkplain SealedText#isSealed sealed} text, in a fraction of a millisecond. If it is empty, {@link #failure} says why. */
+    public Optional<String> open(String namespace, String key, String sealed) {
+        try {
+            return find(namespace, SealedText.keyIdOf(sealed)).map(found -> found.open(namespace, key, sealed));
+        } catch (SealedException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Says why {@link #open} does not open that text, and what to do. Decrypts nothing. */
+    public SealedException failure(String namespace, String key, String sealed) {
+        String keyId = SealedText.keyIdOf(sealed);
+        List<String> own = keysFor(namespace).map(SealKey::id).distinct().toList();
+        if (own.contains(keyId)) {
+            return new SealedException(namespace, key, Envelope.DAMAGED);
+        }
+        return new SealedException(
+                namespace,
+                key,
+                "it is sealed to the key " + keyId + ", and this node has "
+                        + (own.isEmpty() ? "no private key for that namespace" : "only " + String.join(", ", own))
+                        + "; start the node with unseal(...) and that key");
+    }
+
+    private Optional<SealKey> find(String namespace, String keyId) {
+        return keysFor(namespace).filter(key -> key.id().equals(keyId)).findFirst();
+    }
+
+    private Stream<SealKey> keysFor(String namespace) {
+        return entries.stream()
+                .filter(entry -> Prefixes.covers(entry.prefix(), namespace))
+                .map(Entry::key);
+    }
+
+    @Override
+    public String toString() {
+        return entries.stream()
+                .map(entry -> entry.prefix() + "=" + entry.key().id())
+                .toList()
+                .toString();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Encrypts and decrypts single values, and reads keys. The only package that names Bouncy Castle, an optional dependency. Read {@link
+ * dev.confab.internal.seal.Envelope} first.
+ */
+@NullMarked
+package dev.confab.internal.seal;
+
+import org.jspecify.annotations.NullMarked;

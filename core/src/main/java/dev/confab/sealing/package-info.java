@@ -1,0 +1,7 @@
+/**
+ * Encrypted values: their keys and their failure. Prefixes are sealed through {@link dev.confab.Sealing}; read that first.
+ */
+@NullMarked
+package dev.confab.sealing;
+
+import org.jspecify.annotations.NullMarked;
