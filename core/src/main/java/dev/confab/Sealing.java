@@ -1,12 +1,12 @@
 package dev.confab;
 
 import dev.confab.internal.node.Node;
-import dev.confab.internal.state.Command;
+import dev.confab.internal.node.PrefixSealer;
 import dev.confab.internal.state.seal.Prefixes;
-import dev.confab.internal.state.seal.Seals;
-import dev.confab.model.Outcome;
 import dev.confab.sealing.PublicSealKey;
+import dev.confab.sealing.SealReport;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -31,15 +31,21 @@ public final class Sealing {
     }
 
     /** As {@link #to(PublicSealKey)}, with {@link PublicSealKey#pem(Path)}. */
-    public CompletableFuture<Outcome> to(Path publicKey) {
+    public CompletableFuture<SealReport> to(Path publicKey) {
         return to(PublicSealKey.pem(publicKey));
     }
 
-    /** Seals the prefix to that key, or rotates its key. Needs {@link dev.confab.access.Right#ADMIN} on the prefix. */
-    public CompletableFuture<Outcome> to(PublicSealKey key) {
-        Command seal = Seals.seal(prefix, key.toRaw());
-        return context.answer(by -> node.permissions()
-                .requireGrantRules(context.deadline(), () -> node.write(by, seal, context.deadline())));
+    /**
+     * Seals the prefix to that key, or rotates its key. Present values stay as they are. With TLS it needs a voter's certificate or {@link
+     * dev.confab.access.Right#ADMIN} on the prefix, also while grants are not enforced; without TLS every node may do it.
+     *
+     * @return a future of what is left to do. It fails with an {@link IllegalStateException} if the prefix lies above or below a sealed one, or is
+     *     not sealed yet and has a scheduled change, a temporary value or an open rollout; with a {@link
+     *     dev.confab.model.RulesUpgradeRequiredException} if the cluster's rules are older than 4; else as a write does
+     */
+    public CompletableFuture<SealReport> to(PublicSealKey key) {
+        PrefixSealer sealer = new PrefixSealer(node, prefix, Objects.requireNonNull(key, "key"));
+        return context.answer(by -> sealer.seal(by, context.deadline()));
     }
 
     @Override

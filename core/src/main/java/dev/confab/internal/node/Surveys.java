@@ -3,6 +3,7 @@ package dev.confab.internal.node;
 import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.local.PendingFutures;
 import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.permissions.SealingSurvey;
 import dev.confab.internal.rollout.Forecast;
 import dev.confab.internal.rollout.NodeRollouts;
 import dev.confab.internal.state.Command;
@@ -34,6 +35,7 @@ public final class Surveys {
     private final AdoptionSurvey adoption;
     private final UsageSurvey usage;
     private final RestartSurvey restarts;
+    private final SealingSurvey sealing;
     private final HealthSurvey health;
     private final RecentReports recentReports;
     private final PendingFutures pending = new PendingFutures();
@@ -44,6 +46,7 @@ public final class Surveys {
         this.adoption = new AdoptionSurvey(context, reads, survey, rollouts::hasTold);
         this.usage = new UsageSurvey(context, reads, survey);
         this.restarts = new RestartSurvey(context, reads.beans(), survey);
+        this.sealing = new SealingSurvey(context.gossip(), survey);
         this.health = health;
         this.recentReports = new RecentReports(onReport -> onLoop(() -> health.askReports(onReport)), System::nanoTime);
     }
@@ -58,6 +61,10 @@ public final class Surveys {
 
     public CompletableFuture<PendingRestarts> pendingRestarts() {
         return onLoop(restarts::ask);
+    }
+
+    CompletableFuture<SealingSurvey.Result> sealing() {
+        return onLoop(sealing::ask);
     }
 
     public CompletableFuture<ClusterReport> inspect() {

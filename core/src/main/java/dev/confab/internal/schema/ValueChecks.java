@@ -29,6 +29,7 @@ public final class ValueChecks {
     private final Spellings spellings;
     private final Values values;
     private final Violations found;
+    private boolean isSealed;
     private final Map<String, SortedSet<String>> changedByFolded = new HashMap<>();
     private final Map<String, List<String>> presentByName = new HashMap<>();
     private final Set<KeyRule> missing = new HashSet<>();
@@ -47,6 +48,12 @@ public final class ValueChecks {
         this.spellings = spellings;
         this.values = values;
         this.found = found;
+    }
+
+    /** If so, only {@code required} is checked, because the values cannot be read. Returns this. */
+    public ValueChecks sealedIf(boolean sealed) {
+        isSealed = sealed;
+        return this;
     }
 
     /** Adds what a change of these keys breaks, in their order. */
@@ -94,6 +101,9 @@ public final class ValueChecks {
 
     private void check(KeyRule rule, String key, Spellings checked) {
         String value = values.byKey().apply(key);
+        if (isSealed && value != null) {
+            return;
+        }
         if (checked != Spellings.EXACT && value != null && UnreadableValues.contains(rule.type(), value)) {
             found.add(Violation.of(
                     values.namespace(), key, rule.target(), rule.type().expected(), value));
@@ -149,7 +159,9 @@ public final class ValueChecks {
     }
 
     private void compare(CrossRule rule) {
-        rule.checkAll(values.namespace(), List.of(), values.byKey(), found);
+        if (!isSealed) {
+            rule.checkAll(values.namespace(), List.of(), values.byKey(), found);
+        }
     }
 
     private List<String> compared(String name) {

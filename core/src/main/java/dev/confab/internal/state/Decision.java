@@ -7,6 +7,7 @@ import dev.confab.model.LimitExceededException;
 import dev.confab.model.Outcome;
 import dev.confab.rollout.RolloutException;
 import dev.confab.schema.Violation;
+import dev.confab.schema.Violations;
 import java.util.List;
 
 /** What the state machine answers to a request; every answer names the revision at which it was decided. */
@@ -43,6 +44,10 @@ public sealed interface Decision {
 
         public Invalid {
             violations = List.copyOf(violations);
+        }
+
+        static Invalid of(long revision, Violations found) {
+            return new Invalid(revision, found.listed(), found.count());
         }
 
         public InvalidValueException toException() {

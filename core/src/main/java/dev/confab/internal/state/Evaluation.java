@@ -5,11 +5,15 @@ import dev.confab.internal.state.codec.Canonical;
 import dev.confab.internal.state.rollout.RolloutCommands;
 import dev.confab.internal.state.rollout.RolloutConflicts;
 import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.internal.state.seal.NewValues;
+import dev.confab.internal.state.seal.SealChange;
+import dev.confab.internal.state.seal.Seals;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
 import dev.confab.model.Outcome;
 import dev.confab.model.Pending;
+import dev.confab.schema.Violation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +32,7 @@ final class Evaluation {
     private final Request request;
     private final Instant time;
     private final LimitChecks limits;
+    private final Seals seals;
     private Cause cause;
     private State after;
     private Collection<Operation> carriedOut = List.of();
@@ -36,6 +41,12 @@ final class Evaluation {
 
     /** Records {@code cause} in the commit; the limits are for the request's own. */
     Evaluation(State before, Request request, Cause cause, Instant time) {
+        this(before, request, cause, time, before.seals());
+    }
+
+    /** With {@link Seals#NONE}, values under sealed prefixes are taken for plaintext and checked by all rules. */
+    Evaluation(State before, Request request, Cause cause, Instant time, Seals seals) {
+        this.seals = seals;
         this.before = before;
         this.request = request;
         this.time = time;
@@ -63,12 +74,45 @@ final class Evaluation {
 
     Applied applied() {
         Decision refused = limits.causeTooLong(request.cause());
+        if (refused == null) {
+            refused = sealsForbid(Command.Checked.unwrapped(request.command()));
+        }
         if (refused != null) {
             return Applied.of(refused);
         }
         Command command = Command.Checked.unwrapped(request.command());
         Applied applied = decided(command);
         return applied.isCarriedOut() && Rollouts.isAnyOpen(after) ? withAborts(applied, command) : applied;
+    }
+
+    /**
+     * Plaintext is refused before conditions and looks count: a retry would encrypt it, and nobody would learn that it has been in the log. A
+     * value for another key may only have lost a race with a rotation, and then its node encrypts it again.
+     */
+    private @Nullable Decision sealsForbid(Command command) {
+        Violation obstacle = before.settings().version() < Rules.SEALING
+                ? null
+                : SealChange.obstacle(before, command).orElse(null);
+        if (obstacle != null) {
+            return new Decision.Invalid(before.revision(), List.of(obstacle), 1);
+        } else if (seals.isEmpty()) {
+            return null;
+        }
+        NewValues values = NewValues.of(before, command);
+        if (!values.plaintext().isEmpty()) {
+            return Decision.Invalid.of(before.revision(), values.plaintext());
+        } else if (values.forOtherKeys().isEmpty()) {
+            return null;
+        }
+        return areLooksTrue(before, request.command())
+                ? Decision.Invalid.of(before.revision(), values.forOtherKeys())
+                : new Decision.Unchecked(before.revision());
+    }
+
+    /** Whether all that the command's node has seen is still so. */
+    static boolean areLooksTrue(State before, Command command) {
+        return !(command instanceof Command.Checked checked)
+                || checked.looks().stream().allMatch(look -> holds(look, actual(before, look)));
     }
 
     private Applied decided(Command command) {
@@ -191,13 +235,13 @@ final class Evaluation {
         return null;
     }
 
-    static boolean holds(Condition condition, long actual) {
+    private static boolean holds(Condition condition, long actual) {
         return condition instanceof Condition.Version version
                 ? actual == version.version()
                 : actual <= ((Condition.Unchanged) condition).revision();
     }
 
-    static long actual(State before, Condition condition) {
+    private static long actual(State before, Condition condition) {
         Namespace namespace = before.namespace(condition.namespace());
         return condition instanceof Condition.Version version
                 ? namespace.versionOf(version.key())
@@ -355,7 +399,7 @@ final class Evaluation {
         if (refused == null) {
             attempt = applied.commit();
             attempted = after;
-            refused = new SchemaChecks(before, after, changes, request.command()).refusal();
+            refused = new SchemaChecks(before, after, changes, request.command(), seals).refusal();
         }
         return unless(refused, applied);
     }

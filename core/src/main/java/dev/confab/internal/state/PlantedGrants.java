@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the upgrade to {@link Rules#GRANTS} removes. Before it any member could write reserved namespaces, and so plant a grant, or a
- * schedule, a temporary value or a candidate that writes one later. No API makes any of these. Pure.
+ * What the upgrade to {@link Rules#GRANTS} removes. Before it any member could write reserved namespaces, and so plant a grant or a seal,
+ * or a schedule, a temporary value or a candidate that writes one later. No API makes any of these. Pure.
  */
 final class PlantedGrants {
 
@@ -17,6 +17,7 @@ final class PlantedGrants {
         for (String name : state.namespaceNames()) {
             boolean writesLater = SystemNamespaces.isExpiry(name) || SystemNamespaces.isCandidates(name);
             if (Grants.isStoredIn(name)
+                    || SystemNamespaces.isSealed(name)
                     || (writesLater && SystemNamespaces.isReserved(SystemNamespaces.subject(name)))) {
                 state.namespace(name).keys().forEach(key -> removals.add(state.change(name, key, null)));
             }

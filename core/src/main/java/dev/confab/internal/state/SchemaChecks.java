@@ -3,6 +3,7 @@ package dev.confab.internal.state;
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.schema.ValueChecks;
+import dev.confab.internal.state.seal.Seals;
 import dev.confab.model.Condition;
 import dev.confab.schema.JsonSchemaRule;
 import dev.confab.schema.KeyRule;
@@ -22,30 +23,38 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Whether changes keep the rules of their namespaces: those of the state that they lead to, so that rules and values may change
- * together. Pure; used once.
+ * together. Under a sealed prefix only {@code required} is checked, so no violation has a value from there. Pure; used once.
  */
 final class SchemaChecks {
 
     private final State before;
     private final State after;
-    private final List<Condition> looks;
+    private final Seals seals;
+    private final Command command;
     private final boolean isForced;
     private final boolean wasLookedAt; // when it was scheduled, or when its rollout started
     private final SortedMap<String, SortedSet<String>> changed = new TreeMap<>();
     private final Spellings spellings;
     private final Violations found;
 
-    SchemaChecks(State before, State after, List<Change> changes, Command command) {
-        this(before, after, changes, command, Rules.checkedSpellings(before), new Violations());
+    SchemaChecks(State before, State after, List<Change> changes, Command command, Seals seals) {
+        this(before, after, changes, command, seals, Rules.checkedSpellings(before), new Violations());
     }
 
     private SchemaChecks(
-            State before, State after, List<Change> changes, Command command, Spellings spellings, Violations found) {
+            State before,
+            State after,
+            List<Change> changes,
+            Command command,
+            Seals seals,
+            Spellings spellings,
+            Violations found) {
         this.spellings = spellings;
         this.found = found;
         this.before = before;
         this.after = after;
-        this.looks = command instanceof Command.Checked checked ? checked.looks() : List.of();
+        this.seals = seals;
+        this.command = command;
         this.isForced = command instanceof Command.Checked checked && checked.isForced();
         this.wasLookedAt = command instanceof Command.Tick || command instanceof Command.ControlRollout;
         Map<String, Boolean> known =
@@ -60,7 +69,7 @@ final class SchemaChecks {
 
     /** Adds what the changes break in other spellings than those of the rules. */
     static void checkOtherSpellings(State before, State after, List<Change> changes, Command command, Violations into) {
-        SchemaChecks checks = new SchemaChecks(before, after, changes, command, Spellings.OTHERS, into);
+        SchemaChecks checks = new SchemaChecks(before, after, changes, command, before.seals(), Spellings.OTHERS, into);
         checks.changed.forEach(checks::checkValues);
     }
 
@@ -73,15 +82,11 @@ final class SchemaChecks {
     /** Returns why the changes cannot be made; null where they can. */
     @Nullable
     Decision refusal() {
-        if (!areLooksTrue() || !wasLookedAt && !areLookedAt()) {
+        if (!Evaluation.areLooksTrue(before, command) || !wasLookedAt && !areLookedAt()) {
             return new Decision.Unchecked(before.revision());
         }
         changed.forEach(this::check);
-        return found.isEmpty() ? null : new Decision.Invalid(before.revision(), found.listed(), found.count());
-    }
-
-    private boolean areLooksTrue() {
-        return looks.stream().allMatch(look -> Evaluation.holds(look, Evaluation.actual(before, look)));
+        return found.isEmpty() ? null : Decision.Invalid.of(before.revision(), found);
     }
 
     /** What voters do not check by themselves, the command's node must have. */
@@ -115,9 +120,10 @@ final class SchemaChecks {
     }
 
     private boolean isLookedAt(String namespace) {
-        return looks.stream()
-                .anyMatch(look ->
-                        look instanceof Condition.Unchanged && look.namespace().equals(namespace));
+        return command instanceof Command.Checked checked
+                && checked.looks().stream()
+                        .anyMatch(look -> look instanceof Condition.Unchanged
+                                && look.namespace().equals(namespace));
     }
 
     private void check(String namespace, SortedSet<String> keys) {
@@ -143,7 +149,7 @@ final class SchemaChecks {
         Namespace indexed = (spellings == Spellings.OTHERS ? before : after).namespace(namespace);
         ValueChecks.Values values =
                 new ValueChecks.Values(namespace, after.namespace(namespace)::value, indexed::keysByFolded);
-        return new ValueChecks(schema, spellings, values, found);
+        return new ValueChecks(schema, spellings, values, found).sealedIf(seals.covers(namespace));
     }
 
     private void checkSyntax(String namespace, String target) {

@@ -84,9 +84,10 @@ public final class Callers {
 
     /** Who has that certificate. */
     public Caller ofCertificate(String certificate) {
-        return certificate.isEmpty()
-                ? Caller.ANONYMOUS
-                : Caller.ofCertificate(certificate, transport.voters().includes(certificate));
+        if (certificate.isEmpty()) {
+            return transport.certificates().isPresent() ? Caller.ANONYMOUS : Caller.INSECURE;
+        }
+        return Caller.ofCertificate(certificate, transport.voters().includes(certificate));
     }
 
     /** The name of this node's certificate; empty without TLS. */

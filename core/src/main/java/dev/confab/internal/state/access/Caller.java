@@ -17,13 +17,18 @@ public record Caller(Role role, String principal, List<String> groups) {
     /** The leader itself, for the commands that it proposes of its own accord. */
     public static final Caller LEADER = new Caller(Role.LEADER, "", List.of());
 
-    /** A member of which nothing is proven. */
+    /** A member whose certificate has no name. */
     public static final Caller ANONYMOUS = new Caller(Role.MEMBER, "", List.of());
+
+    /** A member of a cluster without TLS. */
+    public static final Caller INSECURE = new Caller(Role.INSECURE, "", List.of());
 
     /** What a caller may do without a grant. */
     public enum Role {
         /** Nothing. */
         MEMBER,
+        /** The cluster has no TLS, so nobody could prove a right: it may seal prefixes unless grants are enforced. */
+        INSECURE,
         /** It has a voter's certificate and sent no token, so it administers everything. */
         VOTER,
         /** It may also propose the leader's commands. */

@@ -5,8 +5,8 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.model.Pending;
-import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * What goes on after a grant is revoked, because it was checked when it was made. Each item names its author. Immutable.
@@ -18,16 +18,17 @@ public record Ongoing(List<RolloutRecord> rollouts, List<Pending> pending) {
 
     /** Returns all that changes a namespace which a grant for {@code granted} covers, whoever made it. */
     public static Ongoing under(State state, String granted) {
-        return new Ongoing(
-                Rollouts.open(state).stream()
-                        .filter(rollout -> coversAny(granted, rollout.namespaces()))
-                        .toList(),
-                ScheduleIndex.pending(state).stream()
-                        .filter(pending -> coversAny(granted, pending.namespaces()))
-                        .toList());
+        return in(state, namespace -> Grants.covers(granted, namespace));
     }
 
-    private static boolean coversAny(String granted, Collection<String> namespaces) {
-        return namespaces.stream().anyMatch(namespace -> Grants.covers(granted, namespace));
+    /** Returns all that changes one of those namespaces. */
+    public static Ongoing in(State state, Predicate<String> namespaces) {
+        return new Ongoing(
+                Rollouts.open(state).stream()
+                        .filter(rollout -> rollout.namespaces().stream().anyMatch(namespaces))
+                        .toList(),
+                ScheduleIndex.pending(state).stream()
+                        .filter(pending -> pending.namespaces().stream().anyMatch(namespaces))
+                        .toList());
     }
 }

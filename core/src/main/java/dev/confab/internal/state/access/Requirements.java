@@ -86,7 +86,8 @@ final class Requirements {
                 case LABELS, EXPIRY -> all.add(new InNamespace(subject, Right.WRITE));
                 case SCHEMAS -> all.add(new InNamespace(subject, Right.SCHEMA));
                 case SCHEDULED -> cancelled.add(operation.key());
-                case GRANTS, SEALS -> all.add(new Admin(subject));
+                case GRANTS -> all.add(new Admin(subject));
+                case SEALS -> all.add(ofSeal(subject));
                 case ACCESS_MODE -> all.add(new Admin(Grant.EVERYTHING));
                 default -> all.add(new Leader(namespace));
             }
@@ -95,6 +96,11 @@ final class Requirements {
             all.addAll(ofCancelled(cancelled, command));
         }
         return all;
+    }
+
+    /** Whoever changes the key can read all later secrets, so that is as strict as a grant, if callers can be told apart at all. */
+    private Requirement ofSeal(String prefix) {
+        return caller.role() == Caller.Role.INSECURE ? new InNamespace(prefix, Right.ADMIN) : new Admin(prefix);
     }
 
     /**

@@ -10,8 +10,8 @@ import java.util.List;
 public final class CallerCodec {
 
     /** A role is written as its index here. */
-    private static final List<Caller.Role> ROLES =
-            List.of(Caller.Role.MEMBER, Caller.Role.VOTER, Caller.Role.LEADER, Caller.Role.TOO_LARGE);
+    private static final List<Caller.Role> ROLES = List.of(
+            Caller.Role.MEMBER, Caller.Role.VOTER, Caller.Role.LEADER, Caller.Role.TOO_LARGE, Caller.Role.INSECURE);
 
     private CallerCodec() {}
 

@@ -1,6 +1,7 @@
 package dev.confab.internal.state.rollout;
 
 import dev.confab.internal.schema.Schema;
+import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.schema.ValueChecks;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Change;
@@ -11,6 +12,9 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.ImportMode;
 import dev.confab.rollout.RolloutPhase;
+import dev.confab.schema.CrossRule;
+import dev.confab.schema.KeyRule;
+import dev.confab.schema.Rule;
 import dev.confab.schema.Violations;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +90,10 @@ public final class RolloutConflicts {
         Namespace stable = after.namespace(namespace);
         ValueChecks.Values values = new ValueChecks.Values(
                 namespace, key -> candidates.getOrDefault(key, stable.value(key)), stable::keysByFolded);
-        new ValueChecks(schema, Rules.checkedSpellings(after), values, found).checkChanged(candidates.keySet());
+        boolean isSealed = after.seals().covers(namespace);
+        new ValueChecks(schema, Rules.checkedSpellings(after), values, found)
+                .sealedIf(isSealed)
+                .checkChanged(candidates.keySet());
         if (!found.isEmpty()) {
             reasonsByNamespace.putIfAbsent(
                     namespace,
@@ -94,7 +102,26 @@ public final class RolloutConflicts {
         } else if (candidates.keySet().stream().anyMatch(key -> hasUncheckedRule(schema, key, changedRules))) {
             reasonsByNamespace.putIfAbsent(
                     namespace, author + " changed a regular expression or JSON Schema for a candidate in " + namespace);
+        } else if (isSealed && hasNewRule(schema, candidates.keySet(), changedRules)) {
+            reasonsByNamespace.putIfAbsent(
+                    namespace, author + " changed a rule for a sealed candidate in " + namespace);
         }
+    }
+
+    /** Under a sealed prefix all rules are checked by the node that writes a value, so no candidate was checked by a later one. */
+    private static boolean hasNewRule(Schema schema, Set<String> keys, Set<String> changedRules) {
+        return schema.rules().stream()
+                .filter(rule -> changedRules.contains(rule.target()))
+                .anyMatch(rule -> keys.stream().anyMatch(key -> isAbout(schema, rule, key)));
+    }
+
+    private static boolean isAbout(Schema schema, Rule rule, String key) {
+        if (rule instanceof CrossRule cross) {
+            return Stream.of(cross.left(), cross.right())
+                    .map(Spellings::folded)
+                    .anyMatch(Spellings.folded(key)::equals);
+        }
+        return rule instanceof KeyRule ofKeys && schema.covers(ofKeys, key, Spellings.ALL);
     }
 
     /** Such rules are checked by the node that writes a value, and that was before they changed, or before the key lost its own. */

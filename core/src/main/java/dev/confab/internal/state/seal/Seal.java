@@ -1,6 +1,7 @@
 package dev.confab.internal.state.seal;
 
 import java.util.Base64;
+import java.util.Optional;
 
 /**
  * A sealed prefix and its present key. Immutable.
@@ -9,8 +10,19 @@ import java.util.Base64;
  */
 public record Seal(String prefix, String publicKey, String keyId) {
 
-    static Seal of(String prefix, String publicKey) {
-        return new Seal(prefix, publicKey, SealedText.keyId(Base64.getDecoder().decode(publicKey)));
+    private static final int KEY_BYTES = 32;
+
+    /** Empty unless the prefix is valid and the key is canonical Base64 of 32 bytes. */
+    static Optional<Seal> parse(String prefix, String publicKey) {
+        try {
+            byte[] raw = Base64.getDecoder().decode(publicKey);
+            return raw.length == KEY_BYTES
+                            && Base64.getEncoder().encodeToString(raw).equals(publicKey)
+                    ? Optional.of(new Seal(Prefixes.require(prefix), publicKey, SealedText.keyId(raw)))
+                    : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     public byte[] rawPublicKey() {

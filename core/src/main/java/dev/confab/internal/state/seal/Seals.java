@@ -20,7 +20,7 @@ public final class Seals {
     /** The only key of {@link SystemNamespaces#sealed}. */
     static final String PUBLIC_KEY = "public-key";
 
-    private static final Seals NONE = new Seals(Collections.emptySortedMap());
+    public static final Seals NONE = new Seals(Collections.emptySortedMap());
 
     private final SortedMap<String, Seal> byPrefix;
 
@@ -28,7 +28,7 @@ public final class Seals {
         this.byPrefix = byPrefix;
     }
 
-    /** Goes through all namespaces. A bundle's state has no rules, and keeps the seals of the state that it was made from. */
+    /** Goes through all namespaces, and leaves out malformed records. A bundle's state has no rules, and keeps the seals of the state that it was made from. */
     public static Seals read(State state) {
         ClusterSettings settings = state.settings();
         if (settings.isFounded() && settings.version() < Rules.SEALING) {
@@ -38,8 +38,7 @@ public final class Seals {
         state.forEachNamespace((name, namespace) -> {
             String publicKey = SystemNamespaces.isSealed(name) ? namespace.value(PUBLIC_KEY) : null;
             if (publicKey != null) {
-                String prefix = SystemNamespaces.subject(name);
-                found.put(prefix, Seal.of(prefix, publicKey));
+                Seal.parse(SystemNamespaces.subject(name), publicKey).ifPresent(seal -> found.put(seal.prefix(), seal));
             }
         });
         return found.isEmpty() ? NONE : new Seals(Collections.unmodifiableSortedMap(found));

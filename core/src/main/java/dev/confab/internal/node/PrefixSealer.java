@@ -1,0 +1,95 @@
+package dev.confab.internal.node;
+
+import dev.confab.access.PermissionDeniedException;
+import dev.confab.internal.concurrent.Failures;
+import dev.confab.internal.permissions.SealingSurvey;
+import dev.confab.internal.state.Command;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.seal.Prefixes;
+import dev.confab.internal.state.seal.SealedText;
+import dev.confab.internal.state.seal.Seals;
+import dev.confab.internal.text.Log;
+import dev.confab.internal.write.Requester;
+import dev.confab.model.InvalidValueException;
+import dev.confab.model.Outcome;
+import dev.confab.schema.Violation;
+import dev.confab.sealing.PublicSealKey;
+import dev.confab.sealing.SealReport;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Seals a prefix to a key, and finds out what is left to do. Immutable. */
+public final class PrefixSealer {
+
+    private static final Log log = Log.of(PrefixSealer.class);
+
+    private final Node node;
+    private final String prefix;
+    private final PublicSealKey key;
+
+    public PrefixSealer(Node node, String prefix, PublicSealKey key) {
+        this.node = node;
+        this.prefix = prefix;
+        this.key = key;
+    }
+
+    /** Asks the other nodes first, so that nothing can fail once the prefix is sealed. */
+    public CompletableFuture<SealReport> seal(Requester by, Duration deadline) {
+        return node.permissions()
+                .requireGrantRules(deadline, () -> node.surveys().sealing())
+                .thenCompose(nodes -> write(by, deadline)
+                        .thenApplyAsync(
+                                outcome -> report(outcome, nodes), node.calls().steps()));
+    }
+
+    private CompletableFuture<Outcome> write(Requester by, Duration deadline) {
+        Command command = Seals.seal(prefix, key.toRaw());
+        return node.write(by, command, deadline)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(Failures.unwrap(failure))));
+    }
+
+    private Throwable explained(Throwable failure) {
+        if (failure instanceof InvalidValueException invalid) {
+            Violation why = invalid.violations().get(0);
+            return new IllegalStateException(
+                    prefix + " was not sealed: it must be " + why.expected() + ", was " + why.came());
+        } else if (failure instanceof PermissionDeniedException
+                && node.nodeHealth().isUnprotected()) {
+            return new IllegalStateException(
+                    prefix
+                            + " was not sealed: with TLS that needs a voter's certificate or ADMIN on the prefix, and this"
+                            + " node does not know the voters' certificates; start all nodes with Tls.voters(...)",
+                    failure);
+        }
+        return failure;
+    }
+
+    private SealReport report(Outcome outcome, SealingSurvey.Result nodes) {
+        if (!nodes.older().isEmpty()) {
+            log.warn(
+                    "[{}] {} is sealed, but {} run a release before 0.3.0: they give applications ciphertext as if it were"
+                            + " the value, and send their writes as plaintext; upgrade those that use the prefix",
+                    node.replica().node(),
+                    prefix,
+                    nodes.older());
+        }
+        int plaintext = 0;
+        int onOtherKeys = 0;
+        for (String value : values(node.replica().state())) {
+            if (!SealedText.isSealed(value)) {
+                plaintext++;
+            } else if (!SealedText.keyIdOf(value).equals(key.id())) {
+                onOtherKeys++;
+            }
+        }
+        return new SealReport(outcome, plaintext, onOtherKeys, nodes.older(), nodes.silent());
+    }
+
+    private List<String> values(State state) {
+        return state.namespaceNames().stream()
+                .filter(namespace -> Prefixes.covers(prefix, namespace))
+                .flatMap(namespace -> state.namespace(namespace).toMap().values().stream())
+                .toList();
+    }
+}

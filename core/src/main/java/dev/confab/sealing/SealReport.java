@@ -1,0 +1,67 @@
+package dev.confab.sealing;
+
+import dev.confab.model.Outcome;
+import java.util.List;
+
+/** What sealing a prefix did, and what is left to do. Immutable. */
+public final class SealReport {
+
+    private final Outcome outcome;
+    private final int plaintextValues;
+    private final int valuesOnOtherKeys;
+    private final List<String> olderNodes;
+    private final List<String> silentNodes;
+
+    /** For Confab, and for tests of applications. */
+    public SealReport(
+            Outcome outcome,
+            int plaintextValues,
+            int valuesOnOtherKeys,
+            List<String> olderNodes,
+            List<String> silentNodes) {
+        this.outcome = outcome;
+        this.plaintextValues = plaintextValues;
+        this.valuesOnOtherKeys = valuesOnOtherKeys;
+        this.olderNodes = List.copyOf(olderNodes);
+        this.silentNodes = List.copyOf(silentNodes);
+    }
+
+    /** {@link Outcome.Committed}, or {@link Outcome.Unchanged} if the prefix had that key already. */
+    public Outcome outcome() {
+        return outcome;
+    }
+
+    /** How many present values under the prefix are not encrypted. */
+    public int plaintextValues() {
+        return plaintextValues;
+    }
+
+    /** How many present values under the prefix are encrypted to another key. */
+    public int valuesOnOtherKeys() {
+        return valuesOnOtherKeys;
+    }
+
+    /** Whether there are values of either kind, which {@code reseal()} encrypts to the key. */
+    public boolean needsReseal() {
+        return plaintextValues > 0 || valuesOnOtherKeys > 0;
+    }
+
+    /**
+     * The living nodes of releases before 0.3.0, sorted. They follow as before, but give applications ciphertext as if it were the value, and
+     * what they write under the prefix is refused.
+     */
+    public List<String> olderNodes() {
+        return olderNodes;
+    }
+
+    /** The living nodes that did not answer, so that their release is unknown; sorted. Seal to the same key again to ask once more. */
+    public List<String> silentNodes() {
+        return silentNodes;
+    }
+
+    @Override
+    public String toString() {
+        return "SealReport[outcome=" + outcome + ", plaintextValues=" + plaintextValues + ", valuesOnOtherKeys="
+                + valuesOnOtherKeys + ", olderNodes=" + olderNodes + ", silentNodes=" + silentNodes + "]";
+    }
+}
