@@ -383,7 +383,7 @@ public final class Confab implements AutoCloseable {
     }
 
     private long requireReached(Outcome outcome) {
-        long reached = node.head().revision();
+        long reached = head().revision();
         if (reached < outcome.revision()) {
             throw new NoQuorumException(
                     "revision " + outcome.revision() + " did not reach this node within " + writeDeadline + "; it has "
@@ -398,7 +398,7 @@ public final class Confab implements AutoCloseable {
      * what is read, this says how much of the cluster's history has come, as a rule nothing.
      */
     public Head head() {
-        return node.head();
+        return node.reads().position().head();
     }
 
     /** Where this node's view comes from and how old it is at most. */
@@ -406,7 +406,7 @@ public final class Confab implements AutoCloseable {
         if (node.reads().isShowingBundle()) { // asked first: a bundle that is lifted now has a state in its place
             return new Freshness.Bundled();
         }
-        State state = node.replica().state();
+        State state = node.reads().position();
         if (state.revision() == 0) {
             return new Freshness.Defaults();
         }
@@ -472,7 +472,7 @@ public final class Confab implements AutoCloseable {
      * #awaitAtLeast(Token, Duration)}.
      */
     public Token token() {
-        return Tokens.of(node.replica().state());
+        return Tokens.of(node.reads().position());
     }
 
     /**
@@ -555,7 +555,7 @@ public final class Confab implements AutoCloseable {
 
     /**
      * Writes all namespaces to one checksummed file, in place of what was there, for an application to ship and to name in {@link
-     * ConfabOptions.Builder#bundle}. The values are in it, without their history and in the clear. Blocks on the disk.
+     * ConfabOptions.Builder#bundle}. The values are in it, without their history, and in the clear unless they are sealed. Blocks on the disk.
      *
      * @throws IllegalStateException where this node has no configuration of its own; see {@link #awaitReady}
      * @throws UncheckedIOException where it cannot be written; then the old file is still there

@@ -16,6 +16,7 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.seal.SealedText;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One namespace of the configuration. Reads take from this process's memory, at the revision that this node has reached,
- * without a lock and without failing. Writes are agreed on and return futures; they fail with {@code NoQuorumException} if
+ * without a lock; they fail only for a sealed value that this node cannot decrypt. Writes are agreed on and return futures; they fail with {@code NoQuorumException} if
  * nothing was written, with {@code IndeterminateWriteException} if that is not sure, and with {@code
  * LimitExceededException} if a limit forbids them or too many wait, with {@code InvalidValueException} if values break the namespace's {@linkplain
  * ConfigSchema rules}, and with {@code ClosedException} once the node is closed. Names, keys and
@@ -60,7 +61,12 @@ public final class ConfigMap extends ConfigView {
     /** The last state that was read and its namespace; racy on purpose, for every value it can have is right. */
     private View view;
 
-    private record View(@Nullable State state, Namespace namespace) {}
+    private record View(@Nullable State state, Namespace namespace, boolean isSealed) {
+
+        static View of(State state, String name) {
+            return new View(state, state.namespace(name), state.seals().covers(name));
+        }
+    }
 
     private ConfigMap(Node node, String name, WriteContext context, @Nullable Duration bound) {
         super(node, Layers.of(name));
@@ -71,7 +77,7 @@ public final class ConfigMap extends ConfigView {
         this.name = name;
         this.context = context;
         this.bound = bound;
-        this.view = new View(bound == null ? State.EMPTY : null, State.EMPTY.namespace(name));
+        this.view = new View(bound == null ? State.EMPTY : null, State.EMPTY.namespace(name), false);
     }
 
     static ConfigMap of(WriteContext context, String name) {
@@ -115,19 +121,22 @@ public final class ConfigMap extends ConfigView {
 
     @Override
     public Optional<String> get(String key) {
-        String present = namespace().value(key);
+        String present = readable(key);
         return present == null ? Optional.empty() : Optional.of(present); // a branch of our own: see LayeredMap
     }
 
     @Override
     public String get(String key, String fallback) {
-        String present = namespace().value(key);
+        String present = readable(key);
         return present == null ? fallback : present;
     }
 
     @Override
     public Optional<VersionedValue> versioned(String key) {
-        return stable().get(key);
+        if (bound != null) {
+            requireYoungerThan(bound);
+        }
+        return readableState.state().stable().namespace(name).get(key);
     }
 
     @Override
@@ -253,7 +262,7 @@ public final class ConfigMap extends ConfigView {
         return context.dryRun(new NamespaceImport(node, name, mode, values).command());
     }
 
-    /** All keys and their stable values as the text of a file, in that format; reading it again gives the same map. */
+    /** All keys and their stable values as the text of a file, in that format; reading it again gives the same map. Sealed values stay sealed. */
     public String export(ConfigFormat format) {
         return format.render(stable().toMap());
     }
@@ -305,7 +314,7 @@ public final class ConfigMap extends ConfigView {
      * @return a future of {@code Committed}, or of {@code Conflict} where there is a label of that name already
      */
     public CompletableFuture<Outcome> label(String label) {
-        return label(label, replica.state().revision());
+        return label(label, node.reads().position().revision());
     }
 
     /**
@@ -385,24 +394,37 @@ public final class ConfigMap extends ConfigView {
         return write(new Command.Update(conditions, List.of(operation), onlyIfChanged));
     }
 
+    private @Nullable String readable(String key) {
+        View seen = view();
+        String value = seen.namespace.value(key);
+        if (seen.isSealed && value != null && SealedText.isSealed(value)) {
+            throw node.reads().keyring().failure(name, key, value);
+        }
+        return value;
+    }
+
     private Namespace namespace() {
+        return view().namespace;
+    }
+
+    private View view() {
         State state = readableState.state();
         View seen = view;
-        return seen.state == state ? seen.namespace : look(state);
+        return seen.state == state ? seen : look(state);
     }
 
     /** A bounded view keeps none, so that it comes here each time; the state is read after the age, and can only be newer. */
-    private Namespace look(State state) {
+    private View look(State state) {
         if (bound != null) {
             requireYoungerThan(bound);
-            return readableState.state().namespace(name);
+            return View.of(readableState.state(), name);
         }
-        Namespace namespace = state.namespace(name);
-        view = new View(state, namespace);
-        return namespace;
+        View seen = View.of(state, name);
+        view = seen;
+        return seen;
     }
 
-    /** Without candidates: what writes compare with, and replace. */
+    /** As stored, without candidates: what writes compare with, and replace. */
     private Namespace stable() {
         if (bound != null) {
             requireYoungerThan(bound);

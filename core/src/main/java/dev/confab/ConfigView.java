@@ -18,7 +18,11 @@ import java.util.SortedMap;
 
 /**
  * What can be read: one namespace, or several in layers. Reads take from this process's memory, at the revision that this node has
- * reached, without a lock and without failing. Thread-safe.
+ * reached, without a lock. Thread-safe.
+ *
+ * <p>{@linkplain Sealing Sealed} values are read as plaintext if this node has their private key. If it cannot decrypt one, it keeps the last
+ * good value and says so in {@link Status#problem}. If it has none, {@code get} throws, and {@link #versioned}, {@link #toMap} and
+ * listeners give the sealed text.
  */
 public abstract sealed class ConfigView permits ConfigMap, LayeredMap {
 
@@ -38,10 +42,19 @@ public abstract sealed class ConfigView permits ConfigMap, LayeredMap {
     /** The name of the namespace, or those of the layers. */
     public abstract String name();
 
-    /** The present value of the key. */
+    /**
+     * The present value of the key.
+     *
+     * @throws dev.confab.sealing.SealedException if it is sealed and this node cannot decrypt it
+     */
     public abstract Optional<String> get(String key);
 
-    /** The present value of the key, or {@code fallback} where it has none. Does not allocate. */
+    /**
+     * The present value of the key, or {@code fallback} if it has none. Does not allocate.
+     *
+     * @throws dev.confab.sealing.SealedException if it is sealed and this node cannot decrypt it; neither the fallback nor a lower layer
+     *     takes its place
+     */
     public abstract String get(String key, String fallback);
 
     /**

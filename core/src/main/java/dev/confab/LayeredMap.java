@@ -68,13 +68,13 @@ public final class LayeredMap extends ConfigView {
         // The branch of Optional.ofNullable is shared by all that runs in the JVM; where keys are not missing, one of
         // our own lets the
         // compiler leave the object out (benchmarks/README.md, read).
-        String present = view.present().value(key);
+        String present = view.present().readable(key);
         return present == null ? Optional.empty() : Optional.of(present);
     }
 
     @Override
     public String get(String key, String fallback) {
-        String present = view.present().value(key);
+        String present = view.present().readable(key);
         return present == null ? fallback : present;
     }
 

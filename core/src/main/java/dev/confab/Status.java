@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  * @param rejections how many datagrams and connections that came to its port were rejected, by reason
  * @param rejectedValues the values that settings of this node do not take at present, and why
  * @param rejectedValueCount how many values its settings have rejected since the start
- * @param problem what an operator has to act on; absent while all is well, and again when it is over
+ * @param problem what an operator has to act on; absent while all is well, and again when it is over. It also names private keys that do
+ *     not fit, and the first ten sealed values that they do not open
  * @param rules the version of the cluster's rules, which {@link Confab#upgradeRules} raises; 0 before this node knows the cluster
  */
 public record Status(
@@ -133,7 +134,7 @@ public record Status(
                 node.cluster().voters().stream().map(Object::toString).toList(),
                 node.cluster().leader().map(Object::toString),
                 node.cluster().term(),
-                node.head(),
+                node.reads().position().head(),
                 freshness,
                 node.nodeHealth().connection(),
                 PeerStatus.of(node),

@@ -112,6 +112,10 @@ final class MetricList {
                 "Values that settings or beans do not take at present.",
                 values::rejectedValues);
         gauge(
+                "confab_undecryptable_values",
+                "Sealed values that this node cannot decrypt although it has a key for their prefix.",
+                values::unopenedValues);
+        gauge(
                 "confab_pending_restart_keys",
                 "Changed keys that beans take only at the next start.",
                 values::pendingRestartKeys);

@@ -36,7 +36,7 @@ record NodeValues(Node node) {
     }
 
     double revision() {
-        return node.head().revision();
+        return node.reads().position().revision();
     }
 
     double livingVoters() {
@@ -99,6 +99,10 @@ record NodeValues(Node node) {
 
     double rejectedValues() {
         return node.reads().settings().rejected().size();
+    }
+
+    double unopenedValues() {
+        return node.reads().unopenedCount();
     }
 
     double pendingRestartKeys() {

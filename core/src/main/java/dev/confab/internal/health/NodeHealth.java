@@ -60,7 +60,7 @@ public final class NodeHealth implements Steppable {
         this.readiness = readiness;
         this.connection = connection;
         this.viewFreshness =
-                new ViewFreshness(local.replica(), gossip.viewAge()::nanos, local::isShowingBundle, System::nanoTime);
+                new ViewFreshness(local.replica(), ageOfView(), local.view()::isShowingBundle, System::nanoTime);
         this.others = new OtherMembers(options.node());
         this.contacts = contacts;
         this.transport = transport;
@@ -74,6 +74,17 @@ public final class NodeHealth implements Steppable {
                 () -> voterLifecycle.notice().isPresent(),
                 Clock.systemUTC(),
                 System::nanoTime);
+    }
+
+    /** Only a node that decrypts shows less than its replica has. */
+    private ViewFreshness.Age ageOfView() {
+        ViewFreshness.Age ofReplica = gossip.viewAge()::nanos;
+        return options.keyring().isEmpty()
+                ? ofReplica
+                : new ShownAge(
+                        ofReplica,
+                        () -> local.replica().state().head(),
+                        () -> local.view().position().head());
     }
 
     /**

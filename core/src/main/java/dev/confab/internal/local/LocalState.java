@@ -7,15 +7,11 @@ import dev.confab.internal.journal.RealDisk;
 import dev.confab.internal.raft.RaftLedger;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
-import dev.confab.internal.replica.Bundle;
-import dev.confab.internal.replica.BundleThenReplica;
 import dev.confab.internal.replica.DiskCopy;
-import dev.confab.internal.replica.ReadableState;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaLimits;
 import dev.confab.internal.state.State;
 import dev.confab.model.ClosedException;
-import dev.confab.model.Limit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -26,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a node has of its own: who it is, to which cluster it belongs, and its copy of the configuration, in memory and, where
- * it has a data directory, on disk; and the bundle that is shown while there is none. Thread-safe but for {@link #clusterBinding},
- * which says for itself, and {@link #liftBundle}.
+ * it has a data directory, on disk; and what it shows of that. Thread-safe, but for {@link #clusterBinding} and {@link #view}, which
+ * have their own rules.
  */
 public final class LocalState {
 
@@ -38,7 +34,7 @@ public final class LocalState {
     private final ClusterBinding clusterBinding;
     private final Replica replica;
     private final History history;
-    private final @Nullable BundleThenReplica bundle;
+    private final StableView view;
 
     /**
      * Reads what is on disk.
@@ -73,7 +69,7 @@ public final class LocalState {
             replica.observe(diskCopy);
         }
         replica.observe(clusterBinding);
-        this.bundle = bundleOver(replica);
+        this.view = new StableView(options, replica, threads);
     }
 
     private History history(State first, NodeThreads threads) {
@@ -85,16 +81,6 @@ public final class LocalState {
     /** Where the history of that directory's node lies. */
     public static Path history(DataDirectory directory) {
         return directory.path().resolve("history");
-    }
-
-    /** The bundle is read in any case: whether it can be used must not depend on what is on this disk. */
-    private @Nullable BundleThenReplica bundleOver(Replica own) {
-        Bundle shipped = options.bundle();
-        if (shipped == null) {
-            return null;
-        }
-        State values = shipped.read(options.limits().max(Limit.STORE_BYTES));
-        return own.state().revision() > 0 ? null : BundleThenReplica.over(own, values);
     }
 
     /** Who this node was when it started. */
@@ -115,26 +101,9 @@ public final class LocalState {
         return history;
     }
 
-    /** What the application reads: the replica, or the bundle in its place. */
-    ReadableState readableState() {
-        return bundle == null ? replica : bundle;
-    }
-
-    /** Whether this node had something to show before it was ready. */
-    public boolean hasBundle() {
-        return bundle != null;
-    }
-
-    /** Whether the bundle is what is shown. */
-    public boolean isShowingBundle() {
-        return bundle != null && bundle.isShowing();
-    }
-
-    /** The replica has a configuration of its own. Called on the node loop. */
-    public void liftBundle() {
-        if (bundle != null) {
-            bundle.lift();
-        }
+    /** What the application reads of the replica, or the bundle in its place. */
+    public StableView view() {
+        return view;
     }
 
     /** Null on a node that keeps nothing. */

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A node's own threads, each a daemon and named for what it does: the loop, which steps the protocols and applies commits; the one that
- * may block on the disk; the one that checks writes again; and those on which code of the application runs. Nothing of the node's own
+ * may block on the disk; the one that checks writes again; the one that decrypts; and those on which code of the application runs. Nothing of the node's own
  * runs on the latter. Thread-safe.
  */
 public final class NodeThreads {
@@ -41,6 +41,7 @@ public final class NodeThreads {
     private final SteppedLoop steppedLoop;
     private final ScheduledThreadPoolExecutor disk;
     private final ScheduledThreadPoolExecutor checks;
+    private final ScheduledThreadPoolExecutor unsealing;
     private final CallbackThreads callbacks;
     private final CallbackQueue futures;
     private final CallbackQueue nestedFutures;
@@ -52,9 +53,8 @@ public final class NodeThreads {
         this.loop = serialExecutor("loop");
         this.steppedLoop = new SteppedLoop(loop);
         this.disk = thread("disk");
-        this.checks = thread("checks");
-        checks.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-        checks.allowCoreThreadTimeOut(true);
+        this.checks = threadWhileUsed("checks");
+        this.unsealing = threadWhileUsed("unseal");
         this.callbacks = new CallbackThreads(node.name(), loop::schedule, System::nanoTime);
         this.futures = callbacks.queue("futures", "what depends on a future", 1);
         this.nestedFutures = callbacks.queue("futures", "what depends on a future", 1);
@@ -99,6 +99,17 @@ public final class NodeThreads {
                 checks.execute(guarded(task));
             } catch (RejectedExecutionException e) {
                 guarded(task).run();
+            }
+        };
+    }
+
+    /** Sealed values are decrypted here, one task at a time, in order. What is given after the end is dropped. */
+    Executor unsealing() {
+        return task -> {
+            try {
+                unsealing.execute(guarded(task));
+            } catch (RejectedExecutionException e) {
+                // nobody waits for it any more
             }
         };
     }
@@ -164,8 +175,10 @@ public final class NodeThreads {
         loop.end();
         disk.shutdown();
         checks.shutdown();
+        unsealing.shutdown();
         await(disk, "disk", untilNanos);
         await(checks, "checks", untilNanos);
+        await(unsealing, "unseal", untilNanos);
         if (!hasEnded(callbacks.end(untilNanos), "code of the application")) {
             listeners.endNow();
             settings.endNow();
@@ -209,6 +222,13 @@ public final class NodeThreads {
 
     private SerialExecutor serialExecutor(String purpose) {
         return SerialExecutor.start(named("confab-" + node + "-" + purpose), this::failed);
+    }
+
+    private ScheduledThreadPoolExecutor threadWhileUsed(String purpose) {
+        ScheduledThreadPoolExecutor executor = thread(purpose);
+        executor.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+        executor.allowCoreThreadTimeOut(true);
+        return executor;
     }
 
     private ScheduledThreadPoolExecutor thread(String purpose) {

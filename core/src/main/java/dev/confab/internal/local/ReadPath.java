@@ -5,6 +5,7 @@ import dev.confab.internal.replica.CandidateOverlay;
 import dev.confab.internal.replica.LayeredViews;
 import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.replica.Replica;
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.settings.SettingHub;
 import dev.confab.internal.state.State;
 import dev.confab.internal.watch.WatchHub;
@@ -17,7 +18,7 @@ import java.util.function.BiConsumer;
  */
 public final class ReadPath implements Steppable {
 
-    private final LocalState local;
+    private final StableView stable;
     private final CandidateOverlay overlay;
     private final LayeredViews views;
     private final SettingHub settings;
@@ -25,12 +26,12 @@ public final class ReadPath implements Steppable {
     private final BeanContainers beans = new BeanContainers();
 
     public ReadPath(String node, LocalState local, NodeThreads threads) {
-        this.local = local;
+        this.stable = local.view();
 
         Replica replica = local.replica();
-        this.overlay = CandidateOverlay.over(replica.node(), local.readableState());
+        this.overlay = CandidateOverlay.over(replica.node(), stable.readableState());
         overlay.ignoreBefore(local.identity().epoch());
-        this.views = new LayeredViews(overlay::state);
+        this.views = new LayeredViews(overlay::state, stable.keyring());
         // Whoever listens is told last: all that can be read shows by then what it hears of.
         overlay.observe(views);
         this.settings = new SettingHub(
@@ -40,24 +41,39 @@ public final class ReadPath implements Steppable {
                 threads.settings(),
                 threads.listeners(),
                 System::nanoTime);
-        this.watches =
-                WatchHub.over(overlay, replica, threads.listeners(), System::nanoTime, WatchHub.SUBSCRIPTIONS_MAX);
+        this.watches = WatchHub.over(
+                overlay, stable.replica(), threads.listeners(), System::nanoTime, WatchHub.SUBSCRIPTIONS_MAX);
         views.observe(watches);
     }
 
-    /** The state that counts for the application. */
+    /** The state that counts for the application, with the sealed values decrypted that this node can open. */
     public CandidateOverlay readableState() {
         return overlay;
     }
 
-    /** The same without the candidates of rollouts. */
+    /** The same as it is stored: sealed, and without the candidates of rollouts. */
     public State stableState() {
-        return local.readableState().state();
+        return stable.stored();
+    }
+
+    /** See {@link StableView#position}. */
+    public State position() {
+        return stable.position();
+    }
+
+    /** The private keys of this node. */
+    public Keyring keyring() {
+        return stable.keyring();
+    }
+
+    /** How many sealed values this node cannot decrypt although it has a key for their namespace. */
+    public int unopenedCount() {
+        return stable.unopenedCount();
     }
 
     /** Whether that is the bundle. */
     public boolean isShowingBundle() {
-        return local.isShowingBundle();
+        return stable.isShowingBundle();
     }
 
     /** What counts where namespaces lie over each other. */
@@ -79,7 +95,7 @@ public final class ReadPath implements Steppable {
 
     /** The replica has a configuration of its own. On the loop. */
     public void liftBundle() {
-        local.liftBundle();
+        stable.liftBundle();
     }
 
     /** Calls the action for each listener, with a future that completes when that was told of all up to that revision. */
@@ -106,6 +122,7 @@ public final class ReadPath implements Steppable {
 
     /** Nobody is told any more; what is read stays. */
     public void close() {
+        stable.close();
         watches.close();
         settings.close();
     }

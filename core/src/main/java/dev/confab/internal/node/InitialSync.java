@@ -103,9 +103,19 @@ final class InitialSync {
             if (failure instanceof ClosedException) {
                 readiness.end(failure);
             } else {
-                local.liftBundle();
-                readiness.ready();
+                becomeReady();
             }
+        });
+    }
+
+    private void becomeReady() {
+        CompletableFuture<Void> shown = local.view().whenShown();
+        if (!shown.isDone()) {
+            readiness.waitsFor("the decryption of its sealed values");
+        }
+        shown.thenRun(() -> {
+            local.view().liftBundle();
+            readiness.ready();
         });
     }
 }

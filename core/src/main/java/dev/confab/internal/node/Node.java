@@ -104,7 +104,7 @@ public final class Node implements AutoCloseable {
         NodeContext context = network.context(clock, threads, local, !isObserver);
         this.rollouts = new NodeRollouts(
                 context, reads, network.survey, () -> voting.join().isVoting(), System::nanoTime);
-        this.writing = new Writing(context, reads, random, rollouts::allShown);
+        this.writing = new Writing(context, reads, random, this::allShown);
         this.agreement = new Agreement(context, local, network.peerWatches, random);
         voting.complete(agreement.lifecycle);
         this.voterAdmin = new VoterAdmin(
@@ -141,6 +141,12 @@ public final class Node implements AutoCloseable {
                 new RolloutDriver(context, agreement.protocol, network.survey, random, System::nanoTime),
                 network.survey,
                 writing.sender);
+    }
+
+    /** What a write waits for when the replica has reached its decision: decryption, candidates, settings. On the loop. */
+    private CompletableFuture<Void> allShown(long revision) {
+        CompletableFuture<Void> opened = local.view().whenShown();
+        return opened.isDone() ? rollouts.allShown(revision) : opened.thenCompose(done -> rollouts.allShown(revision));
     }
 
     private static Supplier<HealthAnswer> healthAnswers(
@@ -259,6 +265,7 @@ public final class Node implements AutoCloseable {
         return local.history();
     }
 
+    /** The head of the replica; what the application reads may be behind it, see {@link ReadPath#position}. */
     public Head head() {
         return replica().state().head();
     }
@@ -311,7 +318,7 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * A problem of this node itself: a permanent failure, a rejection by peers, a missing vote, its disk, a blocked callback or a rollout.
+     * A problem of this node itself: a permanent failure, a rejection by peers, a missing vote, its disk, a blocked callback, a rollout or sealed values.
      * For problems with the cluster see {@link NodeHealth#clusterProblem}.
      */
     public Optional<String> failure() {
@@ -325,7 +332,7 @@ public final class Node implements AutoCloseable {
 
     /** Blocks until there is a configuration to serve; see {@code Confab.awaitReady}. */
     public void awaitReady(Duration atMost) {
-        readiness.await(atMost, local.hasBundle() ? "its bundle" : null);
+        readiness.await(atMost, local.view().hasBundle() ? "its bundle" : null);
     }
 
     /** How long ago that was by this machine's wall clock, for those who say so; zero where it is to come. */

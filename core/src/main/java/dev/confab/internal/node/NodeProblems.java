@@ -7,6 +7,7 @@ import dev.confab.internal.rollout.NodeRollouts;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterLifecycle;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What an operator has to act on; of several problems the gravest. Thread-safe. */
 record NodeProblems(
@@ -17,8 +18,12 @@ record NodeProblems(
         Permissions permissions,
         NodeHealth health) {
 
-    /** A permanent failure, a rejection by peers, a missing vote, the disk, a blocked callback or a rollout. */
+    /** A permanent failure, a rejection by peers, a missing vote, the disk, a blocked callback or a rollout; and sealed values. */
     Optional<String> ofThisNode() {
+        return withSealing(failure());
+    }
+
+    private Optional<String> failure() {
         return context.readiness()
                 .failure()
                 .or(voting::notice)
@@ -30,6 +35,12 @@ record NodeProblems(
 
     /** A problem of this node, else one with the cluster, else one with its permissions. */
     Optional<String> any() {
-        return ofThisNode().or(health::clusterProblem).or(permissions::problem);
+        return withSealing(failure().or(health::clusterProblem).or(permissions::problem));
+    }
+
+    /** A value that cannot be decrypted may last, so it neither hides another problem nor is hidden by one. */
+    private Optional<String> withSealing(Optional<String> other) {
+        return Stream.concat(other.stream(), local.view().problem().stream())
+                .reduce((first, next) -> first + "; " + next);
     }
 }

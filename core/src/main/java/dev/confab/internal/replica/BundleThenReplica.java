@@ -17,18 +17,18 @@ public final class BundleThenReplica implements ReadableState, ReplicaObserver {
 
     private static final Log log = Log.of(BundleThenReplica.class);
 
-    private final Replica replica;
+    private final ReplicaView replica;
     private final ReplicaObservers observers;
     private volatile @Nullable State bundle;
 
-    private BundleThenReplica(Replica replica, State bundle) {
+    private BundleThenReplica(ReplicaView replica, State bundle) {
         this.replica = replica;
         this.observers = new ReplicaObservers(replica.node());
         this.bundle = bundle;
     }
 
     /** @param bundle as {@link Bundle#read} returns it: of no history, so that whatever the replica has is later */
-    public static BundleThenReplica over(Replica replica, State bundle) {
+    public static BundleThenReplica over(ReplicaView replica, State bundle) {
         if (bundle.revision() != 0) {
             throw new IllegalArgumentException("a bundle has revision 0, was " + bundle.revision());
         }

@@ -1,5 +1,6 @@
 package dev.confab.internal.replica;
 
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.PersistentMap;
@@ -7,6 +8,7 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.internal.state.seal.SealedText;
 import dev.confab.model.VersionedValue;
+import dev.confab.sealing.SealedException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -26,7 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class LayeredValues {
 
     private final Layers layers;
+    private final Keyring keyring;
     private final State state;
+    private final boolean hasSealedLayer;
     private final List<Namespace> parts;
     private final Namespace values;
     private final PersistentMap<String> respelled;
@@ -45,19 +50,27 @@ public final class LayeredValues {
 
     /** @param respelled from keys that layers have to those that replace them in other spellings */
     private LayeredValues(
-            Layers layers, State state, List<Namespace> parts, Namespace values, PersistentMap<String> respelled) {
+            Layers layers,
+            Keyring keyring,
+            State state,
+            List<Namespace> parts,
+            Namespace values,
+            PersistentMap<String> respelled) {
         this.layers = layers;
+        this.keyring = keyring;
         this.state = state;
+        this.hasSealedLayer =
+                !state.seals().isEmpty() && layers.namespaces().stream().anyMatch(state.seals()::covers);
         this.parts = parts;
         this.values = values;
         this.respelled = respelled;
     }
 
     /** Costs time in proportion to the keys of all layers. */
-    static LayeredValues of(Layers layers, State state) {
+    static LayeredValues of(Layers layers, Keyring keyring, State state) {
         List<Namespace> parts = layers.parts(state);
         if (layers.isPlain()) {
-            return new LayeredValues(layers, state, parts, parts.get(0), PersistentMap.empty());
+            return new LayeredValues(layers, keyring, state, parts, parts.get(0), PersistentMap.empty());
         }
         Set<String> roots = new HashSet<>();
         for (Namespace part : parts) {
@@ -67,7 +80,8 @@ public final class LayeredValues {
                 }
             });
         }
-        LayeredValues byKey = new LayeredValues(layers, state, parts, Namespace.layered(parts), PersistentMap.empty());
+        LayeredValues byKey =
+                new LayeredValues(layers, keyring, state, parts, Namespace.layered(parts), PersistentMap.empty());
         return byKey.with(state, parts, byKey.changes(parts, roots));
     }
 
@@ -165,7 +179,7 @@ public final class LayeredValues {
 
     /** The namespace that supplies that key if it is under a sealed prefix, so that its value is a secret; else null. */
     public @Nullable String sealedNamespaceOf(String key) {
-        String counting = state.seals().isEmpty() ? null : counting(key);
+        String counting = hasSealedLayer ? counting(key) : null;
         int at = counting == null ? -1 : layerOf(counting) - layers.overrides().size();
         return at >= 0 && state.seals().covers(namespaces().get(at))
                 ? namespaces().get(at)
@@ -176,6 +190,25 @@ public final class LayeredValues {
     public boolean isCiphertext(String key) {
         String value = value(key);
         return value != null && SealedText.isSealed(value) && sealedNamespaceOf(key) != null;
+    }
+
+    /** Says why this node could not decrypt that key, if it {@linkplain #isCiphertext is ciphertext}. */
+    public Optional<SealedException> failure(String key) {
+        return isCiphertext(key)
+                ? Optional.of(keyring.failure(
+                        Objects.requireNonNull(sealedNamespaceOf(key)),
+                        Objects.requireNonNull(counting(key)),
+                        Objects.requireNonNull(value(key))))
+                : Optional.empty();
+    }
+
+    /** As {@link #value}, but throws the {@link #failure} in place of ciphertext. */
+    public @Nullable String readable(String key) {
+        String value = value(key);
+        if (hasSealedLayer && value != null && SealedText.isSealed(value) && isCiphertext(key)) {
+            throw failure(key).orElseThrow();
+        }
+        return value;
     }
 
     /** Whether a layer above that namespace has the key. */
@@ -208,7 +241,7 @@ public final class LayeredValues {
             touched.stream()
                     .filter(key -> !Objects.equals(nextParts.get(0).lookup(key), values.lookup(key)))
                     .forEach(changed::add);
-            return new LayeredValues(layers, next, nextParts, nextParts.get(0), respelled);
+            return new LayeredValues(layers, keyring, next, nextParts, nextParts.get(0), respelled);
         }
         Set<String> roots = new HashSet<>();
         touched.forEach(key -> roots.add(Namespace.rootOf(key)));
@@ -269,7 +302,7 @@ public final class LayeredValues {
             });
             nextRespelled = edit.build();
         }
-        return new LayeredValues(layers, next, nextParts, nextValues, nextRespelled);
+        return new LayeredValues(layers, keyring, next, nextParts, nextValues, nextRespelled);
     }
 
     /** What these layers make other of the keys that have those roots. */

@@ -86,7 +86,7 @@ public final class LayeredView {
     @Nullable
     Step jump(State after) {
         LayeredValues before = present;
-        return before == null ? null : step(before, LayeredValues.of(layers, after), Set.of(), Set.of());
+        return before == null ? null : step(before, views.valuesOf(layers, after), Set.of(), Set.of());
     }
 
     private Step step(LayeredValues before, LayeredValues after, Set<String> keys, Set<String> touched) {

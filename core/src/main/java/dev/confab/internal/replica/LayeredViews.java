@@ -1,5 +1,6 @@
 package dev.confab.internal.replica;
 
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.Candidates;
@@ -36,6 +37,7 @@ public final class LayeredViews implements ReplicaObserver {
     private static final int TRIES_APART = 3;
 
     private final Supplier<State> state;
+    private final Keyring keyring;
     private final List<Observer> observers = new CopyOnWriteArrayList<>();
     private final Object lock = new Object();
     private final Map<Layers, ViewReference> known = new HashMap<>(); // guarded by the lock, as the next
@@ -64,9 +66,18 @@ public final class LayeredViews implements ReplicaObserver {
         void onCandidates(LayeredView view, LayeredView.Step step);
     }
 
-    /** @param state what is read on this node now */
+    /** For a node without private keys. */
     public LayeredViews(Supplier<State> state) {
+        this(state, Keyring.EMPTY);
+    }
+
+    /**
+     * @param state what is read on this node now
+     * @param keyring says why a value is still ciphertext there
+     */
+    public LayeredViews(Supplier<State> state, Keyring keyring) {
         this.state = state;
+        this.keyring = keyring;
     }
 
     /** Adds an observer; it hears of what comes from now on. */
@@ -97,7 +108,7 @@ public final class LayeredViews implements ReplicaObserver {
     LayeredValues wake(LayeredView view) {
         for (int i = 0; i < TRIES_APART; i++) {
             State seen = state.get();
-            LayeredValues made = LayeredValues.of(view.layers(), seen);
+            LayeredValues made = valuesOf(view.layers(), seen);
             synchronized (lock) {
                 if (seen == state.get()) {
                     return keep(view, made);
@@ -105,8 +116,12 @@ public final class LayeredViews implements ReplicaObserver {
             }
         }
         synchronized (lock) { // so many commits that they have to wait for this once
-            return keep(view, LayeredValues.of(view.layers(), state.get()));
+            return keep(view, valuesOf(view.layers(), state.get()));
         }
+    }
+
+    LayeredValues valuesOf(Layers layers, State at) {
+        return LayeredValues.of(layers, keyring, at);
     }
 
     private LayeredValues keep(LayeredView view, LayeredValues made) {

@@ -3,7 +3,7 @@ package dev.confab.internal.replica;
 import dev.confab.internal.state.State;
 
 /**
- * What the application is shown on this node: the {@link Replica} itself, or, until the node has a configuration of its own, a
+ * What the application is shown on this node: a {@link ReplicaView}, or, until the node has a configuration of its own, a
  * bundle ({@link BundleThenReplica}), with candidates laid over it ({@link CandidateOverlay}).
  * Ledger, gossip and disk never ask here, only the replica.
  */

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to the node loop, except for {@link #state}, {@link #appliedCommits}, {@link #reached}, {@link #after}, {@link #commit},
  * {@link #clash} and {@link #close}, which any thread may call.
  */
-public final class Replica implements ReadableState {
+public final class Replica implements ReplicaView {
 
     private static final Log log = Log.of(Replica.class);
 
@@ -60,7 +60,7 @@ public final class Replica implements ReadableState {
         this(node, initial, limits, Clock.systemUTC());
     }
 
-    /** The node whose copy this is. */
+    @Override
     public PeerId node() {
         return node;
     }
@@ -187,13 +187,8 @@ public final class Replica implements ReadableState {
         return revisionWaiters.reached(revision);
     }
 
-    /**
-     * Returns the consecutive recent commits that follow that revision in the present epoch, as many as fit; none if it is
-     * the present one. Absent where they are not remembered that far back, where the first alone exceeds {@code bytesMax},
-     * and where the revision lies ahead: then a snapshot is needed.
-     *
-     * @param bytesMax of the encoded commits together
-     */
+    /** If they are absent, a peer needs a snapshot. */
+    @Override
     public Optional<List<RecentCommit>> after(long revision, long bytesMax) {
         return recent.after(revision, bytesMax);
     }

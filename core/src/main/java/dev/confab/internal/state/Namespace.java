@@ -67,6 +67,11 @@ public final class Namespace {
         return new Namespace(values.with(replacements), tombstones, versionFloor, bytes, revision);
     }
 
+    /** Returns this namespace with the values of the other, by no commit. */
+    public Namespace withValuesOf(Namespace other) {
+        return new Namespace(other.values, tombstones, versionFloor, bytes, revision);
+    }
+
     /** Returns the present value of the key, or null. The read path of every application: no allocation, no lock. */
     public @Nullable String value(String key) {
         return values.value(key);

@@ -165,6 +165,19 @@ public final class State {
         return new State(Head.EMPTY, time, ClusterSettings.UNFOUNDED, bare.build(), bytes);
     }
 
+    /**
+     * Returns this stable state with other texts, as a node shows it that decrypts values. That one is never stored or sent.
+     *
+     * @param base gives the namespaces that are not replaced
+     */
+    public State showing(State base, Map<String, Namespace> replacements) {
+        PersistentMap.Edit<Namespace> shown = base.namespaces.edit();
+        replacements.forEach(shown::put);
+        State state = new State(head, time, settings, shown.build(), bytes);
+        state.seals = seals();
+        return state;
+    }
+
     /** The state that the cluster agreed on: this one, without candidates. */
     public State stable() {
         return stable;

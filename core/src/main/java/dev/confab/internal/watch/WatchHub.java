@@ -6,8 +6,8 @@ import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.LayeredViews;
 import dev.confab.internal.replica.ReadableState;
 import dev.confab.internal.replica.RecentCommit;
-import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaObserver;
+import dev.confab.internal.replica.ReplicaView;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.Candidates;
@@ -48,7 +48,7 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     public static final int SUBSCRIPTIONS_MAX = 10_000;
 
     private final ReadableState readableState;
-    private final Replica replica;
+    private final ReplicaView replica;
     private final Executor executor;
     private final LongSupplier nanoTime;
     private final int subscriptionsMax;
@@ -61,7 +61,7 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
 
     private WatchHub(
             ReadableState readableState,
-            Replica replica,
+            ReplicaView replica,
             Executor executor,
             LongSupplier nanoTime,
             int subscriptionsMax) {
@@ -72,8 +72,8 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
         this.subscriptionsMax = subscriptionsMax;
     }
 
-    /** Returns the hub of that replica; see {@link #over(ReadableState, Replica, Executor, LongSupplier, int)}. */
-    public static WatchHub over(Replica replica, Executor executor, LongSupplier nanoTime, int subscriptionsMax) {
+    /** Returns the hub of that replica; see {@link #over(ReadableState, ReplicaView, Executor, LongSupplier, int)}. */
+    public static WatchHub over(ReplicaView replica, Executor executor, LongSupplier nanoTime, int subscriptionsMax) {
         return over(replica, replica, executor, nanoTime, subscriptionsMax);
     }
 
@@ -88,7 +88,7 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
      */
     public static WatchHub over(
             ReadableState readableState,
-            Replica replica,
+            ReplicaView replica,
             Executor executor,
             LongSupplier nanoTime,
             int subscriptionsMax) {

@@ -96,7 +96,7 @@ final class InitialSyncTest {
 
     private void begin() {
         Writer writer = new Writer(commandSender, replica, new Nothing(), threads, System::nanoTime, revision -> {
-            local.liftBundle();
+            local.view().liftBundle();
             return CompletableFuture.completedFuture(null);
         });
         threads.step(List.of(commandSender));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.Namespace;
@@ -145,7 +146,9 @@ class LayeredViewTest {
                 }
                 SortedMap<String, String> expected = grouped(layers);
                 assertThat(view.present().values().toMap()).as("seed %d", seed).isEqualTo(expected);
-                assertThat(LayeredValues.of(layers, replica.state()).values().toMap())
+                assertThat(LayeredValues.of(layers, Keyring.EMPTY, replica.state())
+                                .values()
+                                .toMap())
                         .isEqualTo(expected);
             }
         }

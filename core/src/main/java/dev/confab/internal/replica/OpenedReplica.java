@@ -1,0 +1,236 @@
+package dev.confab.internal.replica;
+
+import dev.confab.gossip.wire.Head;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.seal.Keyring;
+import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.codec.CommitCodec;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows the replica with its sealed values decrypted; see {@link OpenedState}. Nothing is decrypted on the node loop: such a step, and all
+ * that follow it meanwhile, go to a worker and are shown in order when they come back. So this view may lag behind the replica, and whoever
+ * promises a revision to the application waits for {@link #whenShown}.
+ *
+ * <p>The backlog is bounded like the recent commits. What exceeds it is skipped, and observers are told of one jump in its place.
+ *
+ * <p>Confined to the node loop, except for {@link #state}, {@link #opened}, {@link #after}, {@link #hasCaughtUp} and {@link #close}.
+ */
+public final class OpenedReplica implements ReplicaView, ReplicaObserver {
+
+    private final Replica replica;
+    private final ReplicaLimits limits;
+    private final Threads threads;
+    private final ReplicaObservers observers;
+    private final SealProblems problems;
+
+    /** With plaintext, for listeners that resume; never for peers. */
+    private final RecentCommits recent;
+
+    private final Deque<Wait> waits = new ArrayDeque<>();
+    private int backlog;
+    private long backlogWeight;
+
+    /** The last that was made. The worker writes it while there is a backlog, else the loop. */
+    private volatile OpenedState newest;
+
+    private volatile OpenedState shown;
+    private volatile boolean hasCaughtUp;
+    private volatile boolean isClosed;
+
+    /** @param worker runs one task at a time, in order */
+    public record Threads(Executor loop, Executor worker) {}
+
+    private record Wait(Head head, CompletableFuture<Void> shown) {}
+
+    private OpenedReplica(Replica replica, Keyring keyring, ReplicaLimits limits, Threads threads) {
+        this.replica = replica;
+        this.limits = limits;
+        this.threads = threads;
+        this.observers = new ReplicaObservers(replica.node());
+        this.problems = new SealProblems(replica.node());
+        this.recent = new RecentCommits(limits, replica.state().head());
+        this.newest = OpenedState.of(keyring, replica.state());
+        this.shown = newest;
+    }
+
+    /** Decrypts what the replica has in the caller's thread. Call it before anything can change the replica. */
+    public static OpenedReplica over(Replica replica, Keyring keyring, ReplicaLimits limits, Threads threads) {
+        OpenedReplica opened = new OpenedReplica(replica, keyring, limits, threads);
+        if (replica.state().revision() > 0) {
+            opened.onCaughtUp();
+        }
+        replica.observe(opened);
+        return opened;
+    }
+
+    @Override
+    public PeerId node() {
+        return replica.node();
+    }
+
+    @Override
+    public State state() {
+        return shown.shown();
+    }
+
+    /** What is shown, with the stored state of the same head. */
+    public OpenedState opened() {
+        return shown;
+    }
+
+    @Override
+    public void observe(ReplicaObserver observer) {
+        observers.add(observer);
+    }
+
+    @Override
+    public Optional<List<RecentCommit>> after(long revision, long bytesMax) {
+        return recent.after(revision, bytesMax);
+    }
+
+    /** Returns a future that completes, on the loop, when observers were told of all that the replica has now. Never after {@link #close}. */
+    public CompletableFuture<Void> whenShown() {
+        Head head = replica.state().head();
+        if (shown.stored().head().equals(head)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (waits.isEmpty() || !waits.getLast().head().equals(head)) {
+            waits.add(new Wait(head, new CompletableFuture<>()));
+        }
+        return waits.getLast().shown().copy();
+    }
+
+    /**
+     * The node has a configuration to serve. Until then it may replay the history, whose old values must not count as last good ones, and
+     * whose problems may be over.
+     */
+    public void onCaughtUp() {
+        if (!hasCaughtUp && shown.stored().revision() > 0) {
+            hasCaughtUp = true;
+            problems.logAll(shown);
+        }
+    }
+
+    public boolean hasCaughtUp() {
+        return hasCaughtUp;
+    }
+
+    /** Ends the decryption that is under way. What is shown stays. */
+    public void close() {
+        isClosed = true;
+    }
+
+    @Override
+    public void onApplied(State before, Commit commit, State after) {
+        if (backlog == 0 && newest.stored() == before && newest.isCheap(commit, after)) {
+            show(open(before, commit, after, hasCaughtUp));
+        } else {
+            long weight = commit.changes().stream()
+                    .mapToLong(change ->
+                            change.key().length() + change.value().orElse("").length())
+                    .sum();
+            enqueue(before, commit, after, weight);
+        }
+    }
+
+    @Override
+    public void onJumped(State before, State after) {
+        if (backlog == 0 && after.seals().isEmpty()) {
+            show(open(before, null, after, hasCaughtUp));
+        } else {
+            enqueue(before, null, after, after.bytes());
+        }
+    }
+
+    private void enqueue(State before, @Nullable Commit commit, State after, long weight) {
+        if (backlog > 0 && (backlog >= limits.recentCommitsMax() || backlogWeight >= limits.recentBytesMax())) {
+            return;
+        }
+        backlog++;
+        backlogWeight += weight;
+        boolean keepsLastGood = hasCaughtUp;
+        threads.worker().execute(() -> {
+            OpenedState.Step step = null;
+            try {
+                step = isClosed ? null : open(before, commit, after, keepsLastGood);
+            } catch (CancellationException e) {
+                // closed meanwhile
+            } finally {
+                OpenedState.Step made = step;
+                threads.loop().execute(() -> onOpened(made, weight));
+            }
+        });
+    }
+
+    /** A commit that does not follow the newest state comes after skipped ones. */
+    private OpenedState.Step open(State before, @Nullable Commit commit, State after, boolean keepsLastGood) {
+        OpenedState from = newest;
+        OpenedState.Opening opening = from.towards(after, keepsLastGood, this::requireOpen);
+        OpenedState.Step step = commit == null || from.stored() != before ? opening.jump() : opening.apply(commit);
+        newest = step.after();
+        return step;
+    }
+
+    private void requireOpen() {
+        if (isClosed) {
+            throw new CancellationException();
+        }
+    }
+
+    /** @param step null if the worker failed; then the next step of the replica makes up for it */
+    private void onOpened(OpenedState.@Nullable Step step, long weight) {
+        backlog--;
+        backlogWeight -= weight;
+        if (step != null) {
+            show(step);
+            if (backlog == 0 && shown.stored() != replica.state()) {
+                onJumped(shown.stored(), replica.state());
+            }
+        }
+    }
+
+    private void show(OpenedState.Step step) {
+        State before = shown.shown();
+        State after = step.after().shown();
+        Commit commit = step.commit();
+        remember(before, commit, after);
+        shown = step.after();
+        if (hasCaughtUp) {
+            problems.logNew(step);
+        }
+        observers.tell(after, observer -> {
+            if (commit == null) {
+                observer.onJumped(before, after);
+            } else {
+                observer.onApplied(before, commit, after);
+            }
+        });
+        while (!waits.isEmpty() && !after.head().isBehind(waits.getFirst().head())) {
+            waits.removeFirst().shown().complete(null);
+        }
+    }
+
+    /** A commit without sealed values is shared with the replica. */
+    private void remember(State before, @Nullable Commit commit, State after) {
+        boolean isNewEpoch = before.revision() > 0
+                && !before.head().epoch().equals(after.head().epoch());
+        if (commit == null || isNewEpoch) {
+            recent.reset(after.head());
+            return;
+        }
+        boolean isPlain = after.seals().isEmpty()
+                || commit.changes().stream().noneMatch(change -> after.seals().covers(change.namespace()));
+        recent.add(replica.commit(commit.revision())
+                .filter(stored -> isPlain && stored.head().equals(commit.head()))
+                .orElseGet(() -> RecentCommit.of(before, commit, CommitCodec.encode(commit), commit.time())));
+    }
+}
