@@ -19,6 +19,7 @@ final class SubjectRules {
                     "restarts.pending",
                     "revision.applied",
                     "rollouts.report",
+                    "sealing.known",
                     "settings.rejected" -> SubjectRule.AMONG_MEMBERS;
             case "history.earlier", "seats.voters" -> SubjectRule.TO_VOTERS;
             // The leader checks the caller; see Callers for those that may carry a token.
