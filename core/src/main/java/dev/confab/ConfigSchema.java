@@ -23,6 +23,9 @@ import java.util.stream.Stream;
  * namespace fails with an {@code InvalidValueException} where a changed value breaks one. A change of rules fails with it too where
  * present values break a new one, unless it is {@linkplain #force forced}, and where a rule cannot be read. Thread-safe.
  *
+ * <p>Under a {@linkplain Sealing sealed} prefix the writing node checks the plaintext. It needs the private key to compare with a stored
+ * value, and to set a rule over stored values without {@link #force}. The rules themselves are not encrypted.
+ *
  * <pre>{@code
  * confab.schema("prod/acme/orders").set(
  *         Rule.of("timeout").type(ValueKind.DURATION).required().min("1ms").max("1m").build(),
@@ -102,9 +105,9 @@ public final class ConfigSchema {
         return rule instanceof JsonSchemaRule ? rule.text().replace('\n', ' ').replace('\r', ' ') : rule.text();
     }
 
-    /** What the present values break, at most the first hundred; checks all of them, on this node. */
+    /** What the present values break, at most the first hundred; checks all of them, on this node. Under a sealed prefix a value that this node cannot decrypt is listed too. */
     public List<Violation> breaches() {
-        return node.breaches(namespace).listed();
+        return node.writes().breaches(namespace).listed();
     }
 
     /** Adds these rules, or puts them in the place of those about the same, all as one commit. */

@@ -7,6 +7,7 @@ import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.write.Rehearsal;
 import dev.confab.model.Outcome;
 import java.util.Collections;
 import java.util.HashMap;
@@ -40,14 +41,16 @@ public record DryRun(
         differences = Collections.unmodifiableSortedMap(new TreeMap<>(differences));
     }
 
-    static DryRun of(DryRunEvaluation dryRunEvaluation) {
-        Optional<Outcome> outcome = dryRunEvaluation.decision() instanceof Decision.Decided decided
-                ? Optional.of(decided.outcome())
-                : Optional.empty();
+    static DryRun of(Rehearsal rehearsal) {
+        DryRunEvaluation dryRunEvaluation = rehearsal.evaluation();
+        Optional<Outcome> outcome =
+                rehearsal.failure() == null && dryRunEvaluation.decision() instanceof Decision.Decided decided
+                        ? Optional.of(decided.outcome())
+                        : Optional.empty();
         DryRun dryRun = new DryRun(
                 dryRunEvaluation.before().revision(),
                 outcome,
-                failure(dryRunEvaluation.decision()),
+                Optional.ofNullable(rehearsal.anyFailure()),
                 differences(dryRunEvaluation));
         return ABORTED.attach(dryRun, dryRunEvaluation.abortedRollouts());
     }
@@ -70,17 +73,6 @@ public record DryRun(
     /** Whether the write would be carried out, or need not be. */
     public boolean isAccepted() {
         return outcome.filter(told -> !(told instanceof Outcome.Conflict)).isPresent();
-    }
-
-    private static Optional<RuntimeException> failure(Decision decision) {
-        if (decision instanceof Decision.Refused refused) {
-            return Optional.of(refused.toException());
-        } else if (decision instanceof Decision.Invalid invalid) {
-            return Optional.of(invalid.toFailure());
-        } else if (decision instanceof Decision.Denied denied) {
-            return Optional.of(denied.toException());
-        }
-        return Optional.empty();
     }
 
     private static SortedMap<String, Comparison> differences(DryRunEvaluation dryRunEvaluation) {

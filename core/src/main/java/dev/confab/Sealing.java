@@ -48,6 +48,17 @@ public final class Sealing {
         return context.answer(by -> sealer.seal(by, context.deadline()));
     }
 
+    /**
+     * Writes the present values again that are plaintext or sealed to an earlier key, in all namespaces of the prefix; for the latter this
+     * node needs that private key. It writes in batches and by compare-and-set, so no other write is lost, and it can be repeated after a
+     * failure. Keys with a temporary value or a candidate are skipped. Rules are not checked, since no value changes.
+     *
+     * @return a future that fails as those of {@link ConfigMap} do, or with {@link IllegalStateException} if the prefix is not sealed
+     */
+    public CompletableFuture<ResealResult> reseal() {
+        return Resealer.reseal(context, prefix);
+    }
+
     @Override
     public String toString() {
         return "Sealing[" + prefix + "]";

@@ -6,6 +6,7 @@ import dev.confab.internal.permissions.Permissions;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.write.BearerToken;
+import dev.confab.internal.write.Rehearsal;
 import dev.confab.internal.write.Requester;
 import dev.confab.model.Outcome;
 import java.time.Duration;
@@ -77,9 +78,13 @@ record WriteContext(
 
     /** What the command would do, by what this node has now. Only the leader knows who a token is, so grants are checked only without one. */
     DryRun dryRun(Command command) {
-        DryRunEvaluation evaluation = node.rehearse(author, reason, command);
+        Rehearsal rehearsal = node.writes().rehearse(author, reason, command);
+        DryRunEvaluation evaluation = rehearsal.evaluation();
         Permissions permissions = node.permissions();
         boolean knowsCaller = credential == null && permissions.voters().isSet();
-        return DryRun.of(knowsCaller ? evaluation.sentBy(permissions.self(), command) : evaluation);
+        return DryRun.of(
+                knowsCaller
+                        ? new Rehearsal(evaluation.sentBy(permissions.self(), command), rehearsal.failure())
+                        : rehearsal);
     }
 }

@@ -123,6 +123,15 @@ public final class KeyRule implements Rule {
         return said.containsKey(RuleAttribute.REGEX) || said.containsKey(RuleAttribute.JSON_SCHEMA);
     }
 
+    /** Whether some value can break it. One that only requires or describes its key can be checked without reading the value. */
+    public boolean restrictsValues() {
+        return type != ValueKind.STRING
+                || minLength > 0
+                || maxLength < Integer.MAX_VALUE
+                || !listed().isEmpty()
+                || isLeftToNode();
+    }
+
     /** Whether it is about that key. */
     public boolean isAbout(String key) {
         return isPattern() ? KeyPattern.matches(target, key) : target.equals(key);

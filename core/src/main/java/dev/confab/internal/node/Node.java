@@ -23,7 +23,6 @@ import dev.confab.internal.rollout.RolloutDriver;
 import dev.confab.internal.settings.LinkedRecords;
 import dev.confab.internal.settings.SettingHub;
 import dev.confab.internal.state.Command;
-import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterAdmin;
@@ -37,7 +36,6 @@ import dev.confab.model.ClosedException;
 import dev.confab.model.Outcome;
 import dev.confab.model.Token;
 import dev.confab.runtime.NodeReport;
-import dev.confab.schema.Violations;
 import dev.confab.settings.Rejection;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -370,14 +368,9 @@ public final class Node implements AutoCloseable {
         return write(new Requester(author, reason), command, deadline);
     }
 
-    /** What that command would lead to on this node as it is now; asks nobody and writes nothing. */
-    public DryRunEvaluation rehearse(String author, String reason, Command command) {
-        return writing.checked.rehearse(author, reason, command);
-    }
-
-    /** The present values of that namespace that break its present rules, on this node. */
-    public Violations breaches(String namespace) {
-        return writing.checked.breaches(namespace);
+    /** How writes are checked and encrypted, for dry runs and previews. */
+    public CheckedWrites writes() {
+        return writing.checked;
     }
 
     /**

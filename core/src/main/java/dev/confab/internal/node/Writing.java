@@ -9,6 +9,7 @@ import dev.confab.internal.write.CheckedWrites;
 import dev.confab.internal.write.CommandSender;
 import dev.confab.internal.write.ListenerWaits;
 import dev.confab.internal.write.NodeChecks;
+import dev.confab.internal.write.RecentView;
 import dev.confab.internal.write.TokenBarrier;
 import dev.confab.internal.write.Writer;
 import java.util.Random;
@@ -35,13 +36,16 @@ final class Writing {
                     threads.wakeLoop(); // or it would sleep over the write's deadline
                 });
         this.writer = new Writer(sender, replica, catchUp, threads, System::nanoTime, shown);
-        this.checked = new CheckedWrites(writer, replica, new NodeChecks(), threads.checks(), System::nanoTime);
+        RecentView view = new RecentView(writer, replica, context.gossip().viewAge()::nanos, System::nanoTime);
+        NodeChecks checks = new NodeChecks(context.options().keyring());
+        this.checked = new CheckedWrites(writer, replica, checks, view, threads, System::nanoTime);
         this.tokens = new TokenBarrier(replica, catchUp, threads, shown);
-        this.listenerWaits = new ListenerWaits(context.options().node().name(), writer, reads);
+        this.listenerWaits = new ListenerWaits(context.options().node().name(), checked, reads);
     }
 
     /** Fails the writes that are not decided, and takes no more. */
     void stopIntake() {
+        checked.close();
         sender.close();
         listenerWaits.close();
     }

@@ -181,6 +181,11 @@ public final class Schema {
         return byFolded.containsKey(folded) || crossByFolded.containsKey(folded);
     }
 
+    /** Whether a comparison names that key, in any spelling. */
+    public boolean compares(String key) {
+        return !crossByFolded.isEmpty() && crossByFolded.containsKey(Spellings.folded(key));
+    }
+
     /** The comparisons that name a key of that folded form. */
     List<CrossRule> comparisonsOf(String folded) {
         return crossByFolded.getOrDefault(folded, List.of());

@@ -28,8 +28,8 @@ public final class ValueChecks {
     private final Schema schema;
     private final Spellings spellings;
     private final Values values;
+    private Texts texts;
     private final Violations found;
-    private boolean isSealed;
     private final Map<String, SortedSet<String>> changedByFolded = new HashMap<>();
     private final Map<String, List<String>> presentByName = new HashMap<>();
     private final Set<KeyRule> missing = new HashSet<>();
@@ -43,7 +43,20 @@ public final class ValueChecks {
     public record Values(
             String namespace, UnaryOperator<@Nullable String> byKey, Function<String, List<String>> keysByFolded) {}
 
+    /** Gives the text that a rule checks, where the values are not that text themselves. */
+    public interface Texts {
+
+        /** Null if the key has no value, or the rule is not to check it. */
+        @Nullable
+        String of(String key, Rule rule);
+    }
+
     public ValueChecks(Schema schema, Spellings spellings, Values values, Violations found) {
+        this(schema, spellings, values, (key, rule) -> values.byKey().apply(key), found);
+    }
+
+    public ValueChecks(Schema schema, Spellings spellings, Values values, Texts texts, Violations found) {
+        this.texts = texts;
         this.schema = schema;
         this.spellings = spellings;
         this.values = values;
@@ -52,7 +65,7 @@ public final class ValueChecks {
 
     /** If so, only {@code required} is checked, because the values cannot be read. Returns this. */
     public ValueChecks sealedIf(boolean sealed) {
-        isSealed = sealed;
+        texts = sealed ? (key, rule) -> null : texts;
         return this;
     }
 
@@ -80,6 +93,14 @@ public final class ValueChecks {
      * @param checked whose values are checked; a required key may be there in others all the same
      */
     public void checkPresent(Rule rule, List<String> keys, Spellings checked) {
+        checkPresentValues(rule, keys, checked);
+        if (rule instanceof KeyRule ofKeys && checked != Spellings.OTHERS) {
+            checkRequired(ofKeys);
+        }
+    }
+
+    /** As {@link #checkPresent}, but for {@code required}. */
+    public void checkPresentValues(Rule rule, List<String> keys, Spellings checked) {
         if (rule instanceof CrossRule cross) {
             Set<CrossRule> comparisons = new LinkedHashSet<>();
             present(cross.left()).forEach(key -> addComparisons(cross, key, comparisons));
@@ -93,22 +114,17 @@ public final class ValueChecks {
                     check(ofKeys, key, checked);
                 }
             }
-            if (checked != Spellings.OTHERS) {
-                checkRequired(ofKeys);
-            }
         }
     }
 
     private void check(KeyRule rule, String key, Spellings checked) {
-        String value = values.byKey().apply(key);
-        if (isSealed && value != null) {
-            return;
-        }
+        String value = texts.of(key, rule);
         if (checked != Spellings.EXACT && value != null && UnreadableValues.contains(rule.type(), value)) {
             found.add(Violation.of(
                     values.namespace(), key, rule.target(), rule.type().expected(), value));
         }
-        if (checked.includes(rule.isAbout(key))) {
+        if (checked.includes(rule.isAbout(key))
+                && (value != null || values.byKey().apply(key) == null)) {
             checkByRule(rule, key, value);
         }
     }
@@ -117,7 +133,7 @@ public final class ValueChecks {
         if (value == null) {
             checkRequired(rule);
         } else if (rule.isAbout(key)) {
-            rule.checkAll(values.namespace(), List.of(key), values.byKey(), found);
+            rule.checkAll(values.namespace(), List.of(key), any -> value, found);
         } else {
             checkAsTarget(rule, key, value);
         }
@@ -133,7 +149,8 @@ public final class ValueChecks {
         }
     }
 
-    private void checkRequired(KeyRule rule) {
+    /** Adds a violation if the rule requires a key that is there in no spelling. */
+    public void checkRequired(KeyRule rule) {
         if (rule.isRequired() && present(rule.target()).isEmpty() && missing.add(rule)) {
             rule.checkAll(values.namespace(), List.of(), target -> null, found);
         }
@@ -159,9 +176,7 @@ public final class ValueChecks {
     }
 
     private void compare(CrossRule rule) {
-        if (!isSealed) {
-            rule.checkAll(values.namespace(), List.of(), values.byKey(), found);
-        }
+        rule.checkAll(values.namespace(), List.of(), key -> texts.of(key, rule), found);
     }
 
     private List<String> compared(String name) {

@@ -20,6 +20,11 @@ public record JsonFault(String expected, String at, String keyword, String came)
         return new JsonFault(expected, "", "", "a text of " + text.length() + " characters");
     }
 
+    /** Returns it without its place, whose names are part of the value. */
+    public JsonFault withoutPlace() {
+        return new JsonFault(expected, "", keyword, came);
+    }
+
     /** Whether a name on the way to it looks like a secret's. */
     public boolean isSecret() {
         for (String name : at.split("/", -1)) {

@@ -1,12 +1,14 @@
 package dev.confab.internal.write;
 
 import dev.confab.access.InvalidTokenException;
+import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.seal.Seals;
 import dev.confab.model.ClosedException;
 import dev.confab.model.InvalidValueException;
 import dev.confab.model.NoQuorumException;
@@ -16,6 +18,7 @@ import dev.confab.schema.Violations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -23,8 +26,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at a write before it is sent, for the rules that voters leave to its node, and again where something came between. The
- * first look is in the thread of the caller, any other on the thread for checks. Thread-safe.
+ * Looks at a write before it is sent, for the rules that voters leave to its node, encrypts its values under sealed prefixes, and does both
+ * again where something came between. The first look is in the thread of the caller, unless the write has to wait in the {@link
+ * WriteQueue}; any other is on the thread for checks. Thread-safe.
  *
  * <p>What this node sees may be old. So it refuses nothing by itself before the leader has told it how far all others are.
  */
@@ -39,34 +43,51 @@ public final class CheckedWrites {
     private final Writer writer;
     private final Replica replica;
     private final NodeChecks checks;
+    private final WriteQueue queue;
     private final Executor later;
     private final LongSupplier nanoTime;
     private final WriteTotals totals = new WriteTotals();
 
-    /** @param later runs what may take its time */
-    public CheckedWrites(Writer writer, Replica replica, NodeChecks checks, Executor later, LongSupplier nanoTime) {
+    public CheckedWrites(
+            Writer writer,
+            Replica replica,
+            NodeChecks checks,
+            RecentView view,
+            NodeThreads threads,
+            LongSupplier nanoTime) {
         this.writer = writer;
         this.replica = replica;
         this.checks = checks;
-        this.later = later;
+        this.queue = new WriteQueue(
+                view, command -> Claim.of(command, replica.state(), checks.keyring()), threads, nanoTime);
+        this.later = threads.checks();
         this.nanoTime = nanoTime;
     }
 
     /** As {@link Writer#write}; it fails with an {@link InvalidValueException} where values break rules. */
     public CompletableFuture<Outcome> write(Requester by, Command command, Duration deadline) {
+        Cause cause = new Cause(by.author(), replica.node().name(), by.reason()); // throws for bad texts
+        WriteQueue.Start unchecked = left -> writer.write(by, command, left);
         return switch (command.kind()) {
             case UPDATE, ASSIGN, SCHEDULE, CHECKED, START_ROLLOUT, CONTROL_ROLLOUT ->
-                totals.counted(check(by, command, deadline), nanoTime);
+                counted(command, deadline, left -> new Written(by, cause, command, left).start());
             case FOUND, RECOVER, UPGRADE_RULES, CHANGE_LIMITS, TICK, COMPACT, ADMIT_NODES ->
-                totals.counted(writer.write(by, command, deadline), nanoTime);
-            case SYNC -> writer.write(by, command, deadline);
+                counted(command, deadline, unchecked);
+            case SYNC -> queue.submit(command, deadline, unchecked);
         };
     }
 
-    private CompletableFuture<Outcome> check(Requester by, Command command, Duration deadline) {
-        Written written = new Written(by, command, nanoTime.getAsLong() + deadline.toNanos());
-        written.look();
-        return written.told;
+    private CompletableFuture<Outcome> counted(Command command, Duration deadline, WriteQueue.Start start) {
+        CompletableFuture<Outcome> written = Writer.unsupported(
+                        command, replica.state().settings())
+                .map(CompletableFuture::<Outcome>failedFuture)
+                .orElseGet(() -> queue.submit(command, deadline, start));
+        return totals.counted(written, nanoTime);
+    }
+
+    /** Fails the writes that have not started, and takes no more. */
+    public void close() {
+        queue.close();
     }
 
     /** What became of the writes that were made here, and how long they took. */
@@ -75,8 +96,21 @@ public final class CheckedWrites {
     }
 
     /** What the command would lead to on this node as it is now, with what is wrong with it by all rules. */
-    public DryRunEvaluation rehearse(String author, String reason, Command command) {
-        return rehearse(replica.state(), new Cause(author, replica.node().name(), reason), command);
+    public Rehearsal rehearse(String author, String reason, Command command) {
+        State state = replica.state();
+        Cause cause = new Cause(author, replica.node().name(), reason);
+        NodeChecks.Look look = checks.look(state, cause, command, encryption(), 1);
+        return new Rehearsal(evaluate(state, cause, look), look.failure());
+    }
+
+    /** For one write or preview. */
+    public Encryption encryption() {
+        return new Encryption(checks.keyring());
+    }
+
+    /** Whether values of that namespace are secrets: it is sealed, or this node has a key for it. */
+    public boolean isSecret(String namespace) {
+        return SealedWrite.isSecret(replica.state(), checks.keyring(), namespace);
     }
 
     /** What present values break by present rules. */
@@ -84,11 +118,12 @@ public final class CheckedWrites {
         return checks.breaches(namespace, replica.state());
     }
 
-    private DryRunEvaluation rehearse(State state, Cause cause, Command command) {
-        NodeChecks.Look look = checks.look(state, cause, command);
+    /** As for voters, rules count only for a command that its conditions and the limits allow, and that changes something. */
+    private static DryRunEvaluation evaluate(State state, Cause cause, NodeChecks.Look look) {
         DryRunEvaluation dryRunEvaluation = DryRunEvaluation.of(state, cause, look.command());
         Decision decision = dryRunEvaluation.decision();
-        if (look.violations().isEmpty()) {
+        if (look.violations().isEmpty()
+                || (dryRunEvaluation.after() == null && !(decision instanceof Decision.Invalid))) {
             return dryRunEvaluation;
         }
         List<Violation> all = new ArrayList<>(look.violations().listed());
@@ -108,25 +143,34 @@ public final class CheckedWrites {
         private final Requester by;
         private final Cause cause;
         private final Command command;
-        private final long deadlineNanos;
+        private final Encryption encryption = encryption();
+        private long deadlineNanos;
         private long confirmed = Long.MAX_VALUE;
         private int looks;
 
-        private Written(Requester by, Command command, long deadlineNanos) {
+        private Written(Requester by, Cause cause, Command command, Duration deadline) {
             this.by = by;
-            this.cause = new Cause(by.author(), replica.node().name(), by.reason());
+            this.cause = cause;
             this.command = command;
-            this.deadlineNanos = deadlineNanos;
+            this.deadlineNanos = nanoTime.getAsLong() + deadline.toNanos();
+        }
+
+        private CompletableFuture<Outcome> start() {
+            look();
+            return told;
         }
 
         private void look() {
             looks++;
+            long begunNanos = nanoTime.getAsLong();
             State state = replica.state();
-            NodeChecks.Look look = checks.look(state, cause, command);
-            if (look.violations().isEmpty()) {
-                send(look.command()).whenComplete(this::answered);
+            NodeChecks.Look look = checks.look(state, cause, command, encryption, looks);
+            deadlineNanos += nanoTime.getAsLong()
+                    - begunNanos; // the deadline is the leader's; a large import takes seconds here
+            if (look.isPassed()) {
+                send(look.command()).whenComplete((outcome, failure) -> answered(state, outcome, failure));
             } else if (state.revision() >= confirmed) {
-                refuse(state);
+                refuse(state, look);
             } else {
                 send(new Command.Sync()).whenComplete((outcome, failure) -> later(() -> synced(outcome, failure)));
             }
@@ -136,18 +180,37 @@ public final class CheckedWrites {
             return writer.write(by, sent, left());
         }
 
-        private void answered(@Nullable Outcome outcome, @Nullable Throwable failure) {
+        private void answered(State seen, @Nullable Outcome outcome, @Nullable Throwable failure) {
             Throwable why = unwrapped(failure);
-            if (outcome != null) {
+            if (outcome instanceof Outcome.Conflict conflict && isOfGuard(conflict)) {
+                later(() -> lookAgain(conflict.revision(), null));
+            } else if (outcome != null) {
                 told.complete(outcome);
             } else if (why instanceof UncheckedException unchecked) {
                 later(() -> lookAgain(unchecked.revision(), why));
+            } else if (why instanceof InvalidValueException && isOvertakenByRotation(seen)) {
+                later(() -> lookAgain(seen.revision(), why));
             } else if (why instanceof InvalidValueException invalid
                     && invalid.count() > invalid.violations().size()) {
                 later(() -> told.completeExceptionally(inFull(invalid)));
             } else {
                 told.completeExceptionally(why);
             }
+        }
+
+        /** Whether a schedule has lost a condition that was added to it here. */
+        private boolean isOfGuard(Outcome.Conflict conflict) {
+            return command instanceof Command.Schedule schedule
+                    && !schedule.conditions().contains(conflict.failed());
+        }
+
+        /** Voters refuse a schedule for an old key before its conditions count. Refused plaintext is not sent again: it has leaked. */
+        private boolean isOvertakenByRotation(State seen) {
+            Seals now = replica.state().seals();
+            List<String> changed = Edits.namespaces(command)
+                    .filter(namespace -> !Objects.equals(seen.seals().of(namespace), now.of(namespace)))
+                    .toList();
+            return !changed.isEmpty() && changed.stream().allMatch(seen.seals()::covers);
         }
 
         private void synced(@Nullable Outcome outcome, @Nullable Throwable failure) {
@@ -185,16 +248,24 @@ public final class CheckedWrites {
 
         /** The ledger tells as much as it remembers; this node can tell more, where it still is so. */
         private InvalidValueException inFull(InvalidValueException told) {
-            Decision here = rehearse(replica.state(), cause, command).decision();
+            State state = replica.state();
+            Decision here = evaluate(state, cause, checks.look(state, cause, command, encryption, looks))
+                    .decision();
             return here instanceof Decision.Invalid invalid ? invalid.toException() : told;
         }
 
-        private void refuse(State state) {
-            Decision decision = rehearse(state, cause, command).decision();
-            if (decision instanceof Decision.Invalid invalid) {
-                told.completeExceptionally(invalid.toFailure());
+        /** The state is as new as the call, so the voters would have decided the same at that point. */
+        private void refuse(State state, NodeChecks.Look look) {
+            Decision decision = evaluate(state, cause, look).decision();
+            RuntimeException failure = look.failure() != null ? look.failure() : Rehearsal.failureOf(decision);
+            if (failure != null) {
+                told.completeExceptionally(failure);
+            } else if (decision instanceof Decision.Decided decided
+                    && !(decided.outcome() instanceof Outcome.Committed)) {
+                told.complete(decided.outcome());
             } else {
-                throw new IllegalStateException("violations were found and are gone: " + decision);
+                told.completeExceptionally(new InvalidValueException(
+                        look.violations().listed(), look.violations().count()));
             }
         }
 

@@ -18,13 +18,13 @@ public final class ListenerWaits {
     private static final int NAMED_MAX = 3;
 
     private final String node;
-    private final Writer writer;
+    private final CheckedWrites writes;
     private final ReadPath reads;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-    public ListenerWaits(String node, Writer writer, ReadPath reads) {
+    public ListenerWaits(String node, CheckedWrites writes, ReadPath reads) {
         this.node = node;
-        this.writer = writer;
+        this.writes = writes;
         this.reads = reads;
     }
 
@@ -33,7 +33,7 @@ public final class ListenerWaits {
         long untilNanos = System.nanoTime() + atMost.toNanos();
         Map<CompletableFuture<Void>, Object> listeners = new LinkedHashMap<>();
         try {
-            long revision = get(writer.write(node, "", new Command.Sync(), atMost), untilNanos)
+            long revision = get(writes.write(new Requester(node, ""), new Command.Sync(), atMost), untilNanos)
                     .revision();
             reads.toldUpTo(revision, (listener, told) -> listeners.put(told, listener));
             CompletableFuture<Void> all =

@@ -3,6 +3,7 @@ package dev.confab.internal.write;
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.schema.ValueChecks;
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Change;
@@ -15,11 +16,13 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.validation.JsonFault;
 import dev.confab.model.Condition;
+import dev.confab.model.LimitExceededException;
 import dev.confab.schema.JsonSchemaRule;
 import dev.confab.schema.KeyRule;
 import dev.confab.schema.Rule;
 import dev.confab.schema.Violation;
 import dev.confab.schema.Violations;
+import dev.confab.sealing.SealedException;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,38 +32,93 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What voters leave to the node that writes: regular expressions, JSON Schema, and before {@link Rules#SPELLINGS} all rules for other
- * spellings of their keys. Thread-safe; called by whoever writes.
+ * What voters leave to the node that writes: regular expressions, JSON Schema, before {@link Rules#SPELLINGS} all rules for other
+ * spellings of their keys, and under a sealed prefix all of a {@link SealedWrite}. Thread-safe; called by whoever writes.
  */
 public final class NodeChecks {
 
     private final RuleCache ruleCache = new RuleCache();
+    private final Keyring keyring;
+
+    public NodeChecks(Keyring keyring) {
+        this.keyring = keyring;
+    }
 
     /**
      * What was seen of a command in one state. Immutable, but for the violations, which are its own.
      *
-     * @param command with what has to stay as it was seen
+     * @param command as it is sent: encrypted, and with what has to stay as it was seen
+     * @param failure why it cannot be encrypted; then the command does nothing
      */
-    record Look(Command command, Violations violations) {}
+    record Look(
+            Command command,
+            Violations violations,
+            @Nullable RuntimeException failure) {
+
+        Look(Command command, Violations violations) {
+            this(command, violations, null);
+        }
+
+        boolean isPassed() {
+            return failure == null && violations.isEmpty();
+        }
+    }
+
+    Keyring keyring() {
+        return keyring;
+    }
+
+    /** Looks at the command in that state, and encrypts its values under sealed prefixes. */
+    Look look(State state, Cause cause, Command command, Encryption encryption, int attempt) {
+        if (!SealedWrite.isConcerned(state, keyring, command)) {
+            return look(state, cause, command, new Violations());
+        }
+        SealedWrite sealed = new SealedWrite(state, encryption, new RuleChecker(ruleCache), attempt);
+        Command encrypted;
+        try {
+            encrypted = sealed.encrypt(command);
+        } catch (IllegalStateException | LimitExceededException | SealedException e) {
+            return new Look(new Command.Update(List.of(), List.of(), false), new Violations(), e);
+        }
+        Look look = look(state, cause, encrypted, sealed.violations());
+        return new Look(guarded(look.command(), sealed.guards()), look.violations());
+    }
+
+    /** A schedule cannot be {@link Command.Checked}, so it gets conditions, after its own. */
+    private static Command guarded(Command command, List<Condition> guards) {
+        if (guards.isEmpty()) {
+            return command;
+        } else if (command instanceof Command.Schedule schedule) {
+            return new Command.Schedule(both(schedule.conditions(), guards), schedule.operations(), schedule.due());
+        }
+        List<Condition> looks = command instanceof Command.Checked checked ? checked.looks() : List.of();
+        return new Command.Checked(
+                Command.Checked.unwrapped(command), both(looks, guards), Command.Checked.isForced(command));
+    }
+
+    private static List<Condition> both(List<Condition> first, List<Condition> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
+    }
 
     /** Looks at what the command would change in that state, and at nothing where no such rule is about it. */
-    Look look(State state, Cause cause, Command command) {
+    private Look look(State state, Cause cause, Command command, Violations found) {
         if (command instanceof Command.ControlRollout control) {
             return new Look(command, violationsOf(control, state, cause));
         }
         if (!isConcerned(state, command)) {
-            return new Look(command, new Violations());
+            return new Look(command, found);
         }
         if (command instanceof Command.Schedule schedule) {
-            return new Look(command, violationsOf(schedule, state, cause));
+            return new Look(command, violationsOf(schedule, state, cause, found));
         }
         boolean isForced = Command.Checked.isForced(command);
         Command seen = Command.Checked.unwrapped(command);
         DryRunEvaluation dryRunEvaluation = DryRunEvaluation.of(state, cause, command);
         State after = dryRunEvaluation.after();
-        Looking looking = new Looking(state, after == null ? state : after, isForced);
+        Looking looking = new Looking(state, after == null ? state : after, isForced, found);
         dryRunEvaluation.changes().forEach(looking::at);
         looking.atRules();
         dryRunEvaluation.addUnseenViolations(command, looking.found);
@@ -71,8 +129,8 @@ public final class NodeChecks {
     }
 
     /** What is scheduled meets these rules as they are now, for no node looks at it when its time has come. */
-    private Violations violationsOf(Command.Schedule schedule, State state, Cause cause) {
-        Looking looking = new Looking(state, state, false);
+    private Violations violationsOf(Command.Schedule schedule, State state, Cause cause, Violations found) {
+        Looking looking = new Looking(state, state, false, found);
         for (Operation operation : schedule.operations()) {
             if (operation instanceof Operation.Put put) {
                 looking.atValue(put.namespace(), put.key(), put.value(), Spellings.ALL);
@@ -87,7 +145,7 @@ public final class NodeChecks {
 
     /** Voters that check exact spellings only do not abort a rollout when a rule comes that its candidates break in another. */
     private Violations violationsOf(Command.ControlRollout control, State state, Cause cause) {
-        Looking looking = new Looking(state, state, false);
+        Looking looking = new Looking(state, state, false, new Violations());
         if (Rules.checkedSpellings(state) == Spellings.EXACT) {
             DryRunEvaluation promotion = DryRunEvaluation.of(state, cause, control);
             promotion.addUnseenViolations(control, looking.found);
@@ -104,6 +162,16 @@ public final class NodeChecks {
         Violations found = new Violations();
         Schema schema = state.schemaOf(namespace);
         Namespace present = state.namespace(namespace);
+        if (state.seals().covers(namespace)) {
+            SealedChecks sealed = new SealedChecks(
+                    new SealedChecks.Subject(namespace, schema, present, new TreeMap<>()),
+                    new Encryption(keyring),
+                    new RuleChecker(ruleCache));
+            sealed.checkRequired();
+            sealed.checkPresent(schema.rules(), Spellings.ALL);
+            sealed.addTo(found);
+            return found;
+        }
         List<String> keys = List.copyOf(present.keys());
         ValueChecks checks = new ValueChecks(
                 schema, Spellings.ALL, new ValueChecks.Values(namespace, present::value, present::keysByFolded), found);
@@ -119,24 +187,12 @@ public final class NodeChecks {
 
     private static boolean isConcerned(State state, Command command) {
         boolean checksSpellings = Rules.checkedSpellings(state) == Spellings.EXACT;
-        return namespaces(command)
+        return Edits.namespaces(command)
                 .distinct()
                 .anyMatch(namespace -> SystemNamespaces.ruledBy(namespace) != null
-                        || state.schemaOf(namespace).isLeftToNode()
+                        || (state.schemaOf(namespace).isLeftToNode()
+                                && !state.seals().covers(namespace))
                         || (checksSpellings && !state.schemaOf(namespace).isEmpty()));
-    }
-
-    private static Stream<String> namespaces(Command command) {
-        return switch (command.kind()) {
-            case UPDATE -> ((Command.Update) command).operations().stream().map(Operation::namespace);
-            case SCHEDULE -> ((Command.Schedule) command).operations().stream().map(Operation::namespace);
-            case START_ROLLOUT ->
-                ((Command.StartRollout) command).operations().stream().map(Operation::namespace);
-            case ASSIGN -> ((Command.Assign) command).assignments().stream().map(Assignment::namespace);
-            case CHECKED -> namespaces(((Command.Checked) command).command());
-            case FOUND, RECOVER, UPGRADE_RULES, CHANGE_LIMITS, TICK, COMPACT, CONTROL_ROLLOUT, ADMIT_NODES, SYNC ->
-                Stream.empty();
-        };
     }
 
     /** One look at one command. Confined to its thread. */
@@ -148,9 +204,10 @@ public final class NodeChecks {
         private final RuleChecker ruleChecker = new RuleChecker(ruleCache);
         private final Set<Condition> looks = new LinkedHashSet<>();
         private final SortedMap<String, SortedSet<String>> newRules = new TreeMap<>();
-        private final Violations found = new Violations();
+        private final Violations found;
 
-        private Looking(State before, State after, boolean isForced) {
+        private Looking(State before, State after, boolean isForced, Violations found) {
+            this.found = found;
             this.before = before;
             this.after = after;
             this.isForced = isForced;
@@ -166,7 +223,7 @@ public final class NodeChecks {
         }
 
         private void atValue(String namespace, String key, String value, Spellings spellings) {
-            Schema schema = after.schemaOf(namespace);
+            Schema schema = schemaInTheClear(namespace);
             for (KeyRule rule : schema.leftToNodeFor(key, spellings)) {
                 mustStay(SystemNamespaces.schema(namespace));
                 ruleChecker.value(new RuleChecker.Target(namespace, key), rule, schema, value, found);
@@ -206,7 +263,7 @@ public final class NodeChecks {
             } else if (!isForced && rule.isLeftToNode()) {
                 mustStay(ruled);
                 rule.jsonSchema().ifPresent(name -> mustStay(SystemNamespaces.schema(ruled)));
-                if (rule.jsonSchema().isEmpty() || isJudge(ruled, rule)) {
+                if (!before.seals().covers(ruled) && (rule.jsonSchema().isEmpty() || isJudge(ruled, rule))) {
                     ruleChecker.present(
                             rule, ruled, after, isAsItWas(ruled, rule) ? Spellings.EXACT : Spellings.ALL, found);
                 }
@@ -241,7 +298,7 @@ public final class NodeChecks {
         private void atEqual(Assignment assignment) {
             String namespace = assignment.namespace();
             Namespace values = before.namespace(namespace);
-            Schema schema = after.schemaOf(namespace);
+            Schema schema = schemaInTheClear(namespace);
             Violations equal = new Violations();
             assignment.values().forEach((key, value) -> {
                 if (value != null && value.equals(values.value(key))) {
@@ -253,6 +310,11 @@ public final class NodeChecks {
             if (!equal.isEmpty()) {
                 mustStay(namespace);
             }
+        }
+
+        /** The values of a sealed namespace are ciphertext here, and were checked before they were encrypted. */
+        private Schema schemaInTheClear(String namespace) {
+            return before.seals().covers(namespace) ? Schema.NONE : after.schemaOf(namespace);
         }
 
         private void mustStay(String namespace) {

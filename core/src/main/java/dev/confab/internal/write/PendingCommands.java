@@ -28,8 +28,13 @@ final class PendingCommands {
     /** Why there is no room for one more; null if there is. */
     @Nullable
     LimitExceededException excess(PendingCommand more) {
-        LimitExceededException count = excess(Limit.WAITING_WRITES, pendingCommands.size() + 1L);
-        return count == null ? excess(Limit.WAITING_BYTES, bytes + more.bytes()) : count;
+        return excess(pendingCommands.size() + 1L, bytes + more.bytes());
+    }
+
+    /** Why so many writes of so many bytes must not wait; null if they may. */
+    static @Nullable LimitExceededException excess(long writes, long bytes) {
+        LimitExceededException count = excess(Limit.WAITING_WRITES, writes);
+        return count == null ? excess(Limit.WAITING_BYTES, bytes) : count;
     }
 
     private static @Nullable LimitExceededException excess(Limit limit, long actual) {

@@ -23,8 +23,17 @@ final class RuleChecker {
         this.ruleCache = ruleCache;
     }
 
-    /** Whose value it is. */
-    record Target(String namespace, String key) {}
+    /**
+     * Whose value it is.
+     *
+     * @param isSealed then the names within a JSON value are secret too
+     */
+    record Target(String namespace, String key, boolean isSealed) {
+
+        Target(String namespace, String key) {
+            this(namespace, key, false);
+        }
+    }
 
     /** Adds the present values that do not fit that rule. */
     void present(KeyRule rule, String namespace, State state, Spellings spellings, Violations into) {
@@ -62,7 +71,8 @@ final class RuleChecker {
             return;
         }
         for (JsonFault fault : ruleCache.document(said.get()).faultsOf(value, budget)) {
-            String expected = fault.saidBy(said.get().target());
+            String expected = (target.isSealed() ? fault.withoutPlace() : fault)
+                    .saidBy(said.get().target());
             String came = Violation.hidden(target.key(), fault.isSecret(), fault.came());
             into.add(new Violation(target.namespace(), target.key(), rule.target(), expected, came));
         }

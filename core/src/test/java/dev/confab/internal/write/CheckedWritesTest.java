@@ -13,6 +13,7 @@ import dev.confab.internal.raft.MemoryLedger;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaLimits;
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Commit;
@@ -30,6 +31,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -60,8 +62,13 @@ final class CheckedWritesTest {
             threads,
             System::nanoTime,
             revision -> CompletableFuture.completedFuture(null));
-    private final CheckedWrites writes =
-            new CheckedWrites(writer, replica, new NodeChecks(), threads.checks(), System::nanoTime);
+    private final CheckedWrites writes = new CheckedWrites(
+            writer,
+            replica,
+            new NodeChecks(Keyring.EMPTY),
+            new RecentView(writer, replica, (epoch, now) -> OptionalLong.of(0), System::nanoTime),
+            threads,
+            System::nanoTime);
     private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
     private volatile boolean isCutOff;
 

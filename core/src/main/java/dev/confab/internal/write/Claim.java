@@ -1,0 +1,79 @@
+package dev.confab.internal.write;
+
+import dev.confab.internal.seal.Keyring;
+import dev.confab.internal.state.Command;
+import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The sealed keys that a write has to itself until it ends. Such a write may have to be made again, with another key or other stored
+ * values, and must not then overwrite a later one. Guarded by its {@link WriteQueue}.
+ */
+final class Claim {
+
+    /** In the place of a key: all of the namespace. No key is blank. */
+    private static final String ALL_KEYS = "";
+
+    private final Map<String, Set<String>> keys = new HashMap<>();
+
+    /** It seals a prefix: until that is decided, no later write knows whether to encrypt. */
+    private boolean isOfEverything;
+
+    static Claim of(Command command, State state, Keyring keyring) {
+        Claim claim = new Claim();
+        for (Operation operation : Edits.operations(command)) {
+            claim.isOfEverything |= SystemNamespaces.isSealed(operation.namespace());
+        }
+        if (SealedWrite.isConcerned(state, keyring, command)) {
+            Edits.operations(command).forEach(each -> claim.add(each.namespace(), each.key(), state, keyring));
+            Edits.assignments(command).forEach(each -> claim.add(each.namespace(), ALL_KEYS, state, keyring));
+        }
+        return claim;
+    }
+
+    private void add(String namespace, String key, State state, Keyring keyring) {
+        String owner = Edits.owner(namespace);
+        if (SealedWrite.isSecret(state, keyring, owner)) {
+            boolean isAlone = owner.equals(namespace) && !state.schemaOf(owner).compares(key);
+            keys.computeIfAbsent(owner, any -> new HashSet<>()).add(isAlone ? key : ALL_KEYS);
+        }
+    }
+
+    boolean isEmpty() {
+        return keys.isEmpty() && !isOfEverything;
+    }
+
+    /** Adds another claim to this one, unless they overlap. */
+    boolean tryAdd(Claim other) {
+        if (isOfEverything
+                || other.keys.entrySet().stream().anyMatch(each -> overlaps(each.getKey(), each.getValue()))) {
+            return false;
+        }
+        isOfEverything = other.isOfEverything;
+        other.keys.forEach((namespace, some) ->
+                keys.computeIfAbsent(namespace, any -> new HashSet<>()).addAll(some));
+        return true;
+    }
+
+    private boolean overlaps(String namespace, Set<String> wanted) {
+        Set<String> held = keys.get(namespace);
+        return held != null
+                && (held.contains(ALL_KEYS)
+                        || wanted.contains(ALL_KEYS)
+                        || wanted.stream().anyMatch(held::contains));
+    }
+
+    /** Takes back a claim that was added. */
+    void remove(Claim other) {
+        isOfEverything &= !other.isOfEverything;
+        other.keys.forEach((namespace, some) -> keys.computeIfPresent(namespace, (any, held) -> {
+            some.forEach(held::remove);
+            return held.isEmpty() ? null : held;
+        }));
+    }
+}

@@ -1,0 +1,156 @@
+package dev.confab.internal.write;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.confab.internal.seal.Envelope;
+import dev.confab.internal.seal.Keyring;
+import dev.confab.internal.state.NameRules;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.seal.Seal;
+import dev.confab.internal.state.seal.SealedText;
+import dev.confab.model.Limit;
+import dev.confab.model.LimitExceededException;
+import dev.confab.sealing.SealedException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encrypts and decrypts the values of one write. It remembers the results, so a second attempt costs cryptography only for what has
+ * changed. Used by one thread at a time.
+ */
+public final class Encryption {
+
+    private static final int HEADER_CHARS = 27;
+
+    /** The encapsulated key and the tag. */
+    private static final int OVERHEAD_BYTES = 48;
+
+    private static final int BLOCK_BYTES = 32;
+
+    private final Keyring keyring;
+    private final Map<Value, Optional<String>> opened = new HashMap<>();
+    private final Map<Value, String> sealed = new HashMap<>();
+
+    private record Value(String namespace, String key, String text) {}
+
+    public Encryption(Keyring keyring) {
+        this.keyring = keyring;
+    }
+
+    Keyring keyring() {
+        return keyring;
+    }
+
+    /** The plaintext of a text from a sealed prefix, which may be plaintext already; null if this node cannot decrypt it. */
+    @Nullable
+    String plaintext(String namespace, String key, String text) {
+        return SealedText.isSealed(text)
+                ? opened.computeIfAbsent(new Value(namespace, key, text), any -> keyring.open(namespace, key, text))
+                        .orElse(null)
+                : text;
+    }
+
+    /**
+     * What a rollback writes for a past value: ciphertext of an earlier key is decrypted, unless it is still the stored one.
+     *
+     * @throws SealedException if that fails
+     */
+    String restored(State state, String namespace, String key, String past) {
+        if (!isOfEarlierKey(state, namespace, key, past)) {
+            return past;
+        }
+        String plaintext = plaintext(namespace, key, past);
+        if (plaintext == null) {
+            throw keyring.failure(namespace, key, past);
+        }
+        return plaintext;
+    }
+
+    private static boolean isOfEarlierKey(State state, String namespace, String key, String past) {
+        Seal seal = state.seals().of(namespace);
+        return seal != null
+                && SealedText.isSealed(past)
+                && !seal.isKeyOf(past)
+                && (!past.equals(state.namespace(namespace).value(key)) || isTemporary(state, namespace, key));
+    }
+
+    static boolean isTemporary(State state, String namespace, String key) {
+        return state.namespace(SystemNamespaces.expiry(namespace)).value(key) != null;
+    }
+
+    /** Whether a rollback to that past value would leave the key as it is. */
+    public boolean isRestored(State state, String namespace, String key, String past) {
+        String value = isOfEarlierKey(state, namespace, key, past) ? plaintext(namespace, key, past) : past;
+        return value != null && isStored(state, namespace, key, value);
+    }
+
+    /** Whether a write of that value would send the very text that is stored. */
+    public boolean isStored(State state, String namespace, String key, String value) {
+        String stored = state.namespace(namespace).value(key);
+        Seal seal = state.seals().of(namespace);
+        return stored == null || seal == null || SealedText.isSealed(value)
+                ? value.equals(stored)
+                : seal.isKeyOf(stored) && value.equals(plaintext(namespace, key, stored));
+    }
+
+    /**
+     * Returns the text that is sent for a value.
+     *
+     * @throws LimitExceededException if it would be too large
+     * @throws IllegalStateException if this node has a key for the namespace and it is not sealed, or the library is missing
+     */
+    String textToSend(State state, String namespace, String key, String value) {
+        Seal seal = state.seals().of(namespace);
+        if (SealedText.isSealed(value)) {
+            return value;
+        } else if (seal == null) {
+            requireNoKey(namespace);
+            return value;
+        }
+        String stored = state.namespace(namespace).value(key);
+        if (stored != null && isStored(state, namespace, key, value)) {
+            return stored;
+        }
+        requireFits(state.settings().limits().max(Limit.VALUE_BYTES), key, value);
+        return sealed.compute(
+                new Value(namespace, key, value),
+                (any, known) -> known != null && seal.isKeyOf(known)
+                        ? known
+                        : Envelope.seal(seal.rawPublicKey(), namespace, key, value));
+    }
+
+    private void requireNoKey(String namespace) {
+        if (keyring.covers(namespace)) {
+            throw new IllegalStateException("nothing was written: this node has a private key for " + namespace
+                    + ", which is not sealed, so the value would be stored as plaintext; call"
+                    + " sealing(prefix).to(publicKey) first, or correct the prefix of unseal(...), which is "
+                    + String.join(", ", keyring.prefixes()));
+        }
+    }
+
+    private static void requireFits(long valueBytesMax, String key, String plaintext) {
+        long bytes = plaintext.getBytes(UTF_8).length;
+        if (sealedBytes(bytes) > valueBytesMax) {
+            throw new LimitExceededException(
+                    Limit.VALUE_BYTES,
+                    valueBytesMax,
+                    sealedBytes(bytes),
+                    "the encrypted value of " + NameRules.abbreviated(key),
+                    "a sealed value may have at most " + plaintextBytesMax(valueBytesMax)
+                            + " bytes of plaintext, and this has " + bytes + "; make it smaller or split it");
+        }
+    }
+
+    static long sealedBytes(long plaintextBytes) {
+        long encrypted = OVERHEAD_BYTES + (plaintextBytes / BLOCK_BYTES + 1) * BLOCK_BYTES;
+        return HEADER_CHARS + (encrypted + 2) / 3 * 4;
+    }
+
+    static long plaintextBytesMax(long valueBytesMax) {
+        long padded = (valueBytesMax - HEADER_CHARS) / 4 * 3 - OVERHEAD_BYTES;
+        return Math.max(0, padded / BLOCK_BYTES * BLOCK_BYTES - 1);
+    }
+}

@@ -1,0 +1,77 @@
+package dev.confab.internal.write;
+
+import dev.confab.gossip.wire.Epoch;
+import dev.confab.internal.replica.Replica;
+import dev.confab.internal.state.Command;
+import dev.confab.model.IndeterminateWriteException;
+import dev.confab.model.NoQuorumException;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.LongSupplier;
+
+/**
+ * Whether this node's replica is new enough to say which prefixes are sealed. One that is empty, comes from the disk or was cut off for
+ * long is not: a write by it could carry plaintext to the voters. Thread-safe.
+ */
+public final class RecentView {
+
+    /** How old a view may be; it must also be from after the start of this node. */
+    static final Duration AGE_MAX = Duration.ofSeconds(30);
+
+    private final Writer writer;
+    private final Replica replica;
+    private final Age viewAge;
+    private final LongSupplier nanoTime;
+    private final long startedNanos;
+    private volatile long recentUntilNanos;
+
+    /** The replica has all that was acknowledged longer ago; see {@link dev.confab.internal.gossip.ViewAge}. */
+    public interface Age {
+
+        /** Empty if nobody has confirmed a view of that epoch. */
+        OptionalLong nanos(Epoch epoch, long nowNanos);
+    }
+
+    public RecentView(Writer writer, Replica replica, Age viewAge, LongSupplier nanoTime) {
+        this.writer = writer;
+        this.replica = replica;
+        this.viewAge = viewAge;
+        this.nanoTime = nanoTime;
+        this.startedNanos = nanoTime.getAsLong();
+        this.recentUntilNanos = startedNanos;
+    }
+
+    boolean isRecent() {
+        long now = nanoTime.getAsLong();
+        if (now - recentUntilNanos >= 0 && replica.state().revision() > 0) {
+            long ageNanos = viewAge.nanos(replica.state().head().epoch(), now).orElse(Long.MAX_VALUE);
+            if (ageNanos <= now - startedNanos) {
+                recentUntilNanos = now - ageNanos + AGE_MAX.toNanos();
+            }
+        }
+        return now - recentUntilNanos < 0;
+    }
+
+    /** Asks the leader how far it is, and waits until the replica is there. The future fails as that of a write that was not made. */
+    CompletableFuture<Void> refresh(Duration deadline) {
+        return writer.write(replica.node().name(), "", new Command.Sync(), deadline)
+                .handle((outcome, failure) -> {
+                    if (failure instanceof IndeterminateWriteException) {
+                        throw new NoQuorumException(
+                                "nothing was written: no leader answered within the deadline; try again",
+                                failure.getCause());
+                    } else if (failure != null) {
+                        throw new CompletionException(failure);
+                    } else if (replica.state().revision() < outcome.revision()) {
+                        throw new NoQuorumException(
+                                "nothing was written: this node did not reach revision " + outcome.revision()
+                                        + " within the deadline; call awaitReady() first, or try again",
+                                null);
+                    }
+                    recentUntilNanos = nanoTime.getAsLong() + AGE_MAX.toNanos();
+                    return null;
+                });
+    }
+}
