@@ -9,6 +9,8 @@ import dev.confab.history.PastStore;
 import dev.confab.internal.concurrent.CallbackQueue;
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.history.BackupFile;
+import dev.confab.internal.history.SealedAudit;
+import dev.confab.internal.history.Unsealer;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.node.MetricsAccess;
 import dev.confab.internal.node.Node;
@@ -509,12 +511,12 @@ public final class Confab implements AutoCloseable {
 
     /** All namespaces as they were at that revision, each read when it is asked for; see {@link ConfigMap#at(long)}. */
     public PastStore at(long revision) {
-        return node.history().at(revision);
+        return node.unsealer().open(node.history().at(revision));
     }
 
     /** All namespaces as they were at that moment, by the time that is written into each commit. */
     public PastStore at(Instant time) {
-        return node.history().at(time);
+        return node.unsealer().open(node.history().at(time));
     }
 
     /**
@@ -526,14 +528,17 @@ public final class Confab implements AutoCloseable {
      * @throws UncheckedIOException where a file cannot be read
      */
     public AuditPage audit(HistoryRange range) {
-        return node.history().audit(range);
+        AuditPage stored = node.history().audit(range);
+        return new SealedAudit(node.replica().state()).hide(stored);
     }
 
     /** What differs between two namespaces as they are now. */
     public Comparison diff(String from, String to) {
         State state = node.reads().stableState();
-        return Comparison.of(
-                from, state.namespace(from).toMap(), to, state.namespace(to).toMap());
+        return node.unsealer()
+                .compare(
+                        new Unsealer.Side(from, from, state.namespace(from).toMap()),
+                        new Unsealer.Side(to, to, state.namespace(to).toMap()));
     }
 
     /**

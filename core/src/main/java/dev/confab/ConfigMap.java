@@ -291,12 +291,12 @@ public final class ConfigMap extends ConfigView {
      * @throws UncheckedIOException where a file cannot be read
      */
     public PastView at(long revision) {
-        return node.history().at(name, revision);
+        return node.unsealer().open(node.history().at(name, revision));
     }
 
     /** As {@link #at(long)}: as it was at that moment, by the time that is written into each commit. */
     public PastView at(Instant time) {
-        return node.history().at(name, time);
+        return node.unsealer().open(node.history().at(name, time));
     }
 
     /**
@@ -305,7 +305,7 @@ public final class ConfigMap extends ConfigView {
      * @throws IllegalArgumentException where there is no such label, as far as this node sees
      */
     public PastView at(String label) {
-        return node.history().at(name, labels.revision(label));
+        return at(labels.revision(label));
     }
 
     /**
@@ -355,14 +355,17 @@ public final class ConfigMap extends ConfigView {
         return new Rollback(node, context).namespace(name);
     }
 
-    /** The commits that changed this namespace, newest first; see {@link #at(long)} for what it reads and throws. */
+    /**
+     * The commits that changed this namespace, newest first; see {@link #at(long)} for what it reads and throws. Sealed values are
+     * decrypted if this node can, and are sealed text otherwise.
+     */
     public HistoryPage history(HistoryRange range) {
-        return node.history().page(name, null, range);
+        return node.unsealer().open(name, node.history().page(name, null, range));
     }
 
     /** The commits that changed that key, newest first, with what they did to it and nothing else. */
     public HistoryPage history(String key, HistoryRange range) {
-        return node.history().page(name, Objects.requireNonNull(key, "key"), range);
+        return node.unsealer().open(name, node.history().page(name, Objects.requireNonNull(key, "key"), range));
     }
 
     /** What differs between two moments of this namespace; the second may be the earlier one. As {@link #at(long)}. */

@@ -1,5 +1,6 @@
 package dev.confab;
 
+import dev.confab.internal.concurrent.Attachments;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
@@ -8,6 +9,7 @@ import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.state.Commit;
 import dev.confab.model.VersionedValue;
 import dev.confab.rollout.RolloutStatus;
+import dev.confab.sealing.SealedException;
 import dev.confab.settings.Rejection;
 import dev.confab.watch.Told;
 import java.time.Instant;
@@ -35,10 +37,13 @@ public record Explanation(
         List<Rejection> rejections,
         List<RolloutStatus> rollouts) {
 
+    private static final Attachments<Explanation, Optional<String>> UNREADABLE = new Attachments<>(Optional.empty());
+
     /**
      * What one layer holds. Immutable.
      *
      * @param layer the namespace, or {@code overrides}
+     * @param value the sealed text if this node cannot decrypt it
      * @param version of the key; 0 where it is overridden in this process
      * @param revision the commit that wrote it; 0 likewise
      * @param commit who wrote it, and when; absent where this node does not remember the commit
@@ -79,6 +84,14 @@ public record Explanation(
         this(key, effective, layers, told, rejections, List.of());
     }
 
+    /**
+     * Why this node cannot decrypt the stored value that counts, and what to do; absent if it can, or the value is not sealed. Then {@link
+     * #effective} has the sealed text, or the last value that this node could read. No part of this record's equality.
+     */
+    public Optional<String> unreadable() {
+        return UNREADABLE.of(this);
+    }
+
     static Explanation of(Node node, Layers layers, String key) {
         LayeredView view = node.reads().views().of(layers);
         LayeredValues present = view.present();
@@ -95,7 +108,29 @@ public record Explanation(
         List<Rejection> rejections = node.reads().settings().rejected(view, key);
         List<RolloutStatus> rollouts =
                 node.rollouts().statuses().ofKey(present.state().stable(), layers.namespaces(), key);
-        return new Explanation(key, effective, held, told, rejections, rollouts);
+        Explanation explanation = new Explanation(key, effective, held, told, rejections, rollouts);
+        Optional<String> unreadable = whyUnreadable(node, present.stable(), key);
+        return unreadable.isEmpty() ? explanation : UNREADABLE.attach(explanation, unreadable);
+    }
+
+    /** Tries the stored text, because a last good value hides that its successor cannot be decrypted. */
+    private static Optional<String> whyUnreadable(Node node, LayeredValues stable, String key) {
+        String namespace = stable.sealedNamespaceOf(key);
+        String counting = stable.counting(key);
+        if (namespace == null || counting == null) {
+            return Optional.empty();
+        }
+        try {
+            node.reads()
+                    .stableState()
+                    .namespace(namespace)
+                    .get(counting)
+                    .ifPresent(stored -> node.unsealer().open(namespace, counting, stored.value()));
+            return Optional.empty();
+        } catch (SealedException e) {
+            return Optional.of(
+                    e.getMessage() + (stable.isCiphertext(key) ? "" : "; this node keeps the last good value"));
+        }
     }
 
     private static Held held(Node node, String namespace, VersionedValue value) {
@@ -118,6 +153,7 @@ public record Explanation(
         StringBuilder text = new StringBuilder(key);
         text.append(layers.isEmpty() ? "\n  has no value in any layer" : "");
         layers.forEach(held -> text.append("\n  ").append(held));
+        unreadable().ifPresent(why -> text.append("\n  ").append(why));
         rollouts.forEach(one ->
                 text.append("\n  has a candidate in ").append(one).append("; ").append(one.localState()));
         told.forEach(one -> text.append("\n  told ").append(one));

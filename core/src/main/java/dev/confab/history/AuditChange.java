@@ -4,11 +4,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What became of one key, or was to become of it, named as what it is. Immutable.
+ * What became of one key, or was to become of it, named as what it is. In place of a value under a sealed prefix it has {@code
+ * <sealed:key id>}, or {@code <not sealed yet>} if that was stored in the clear. Immutable.
  *
  * @param what {@code value}; or {@code label}, {@code rollback}, {@code compaction} of what was, {@code expiry} of a temporary value,
  *     {@code scheduled} for a change that takes effect later, {@code rollout} and its {@code candidate}, {@code grant},
- *     {@code access-mode}, or what else Confab keeps of the namespace
+ *     {@code access-mode}, {@code seal} with the ids of the old and the new key, or what else Confab keeps of the namespace
  * @param namespace the one that it concerns, {@code .confab/*} for all, or {@code *} for a grant or the mode; empty for a scheduled change or rollout, which may concern several
  * @param key the key, the label's name, the principal of a grant, or the id of the scheduled change or rollout; empty if it concerns the namespace as a whole
  * @param before absent where there was none, and where the change was refused
@@ -18,7 +19,7 @@ public record AuditChange(String what, String namespace, String key, Optional<St
 
     private static final String VALUE = "value";
     private static final Set<String> BARE =
-            Set.of("label", "rollback", "compaction", "expiry", "scheduled", "rollout", "grant", "access-mode");
+            Set.of("label", "rollback", "compaction", "expiry", "scheduled", "rollout", "grant", "access-mode", "seal");
 
     /** What it shows has no value of the application's in it, and nothing is to be hidden. */
     boolean isBare() {

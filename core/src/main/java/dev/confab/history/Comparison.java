@@ -1,6 +1,7 @@
 package dev.confab.history;
 
 import dev.confab.internal.history.ComparisonText;
+import dev.confab.internal.history.SealedComparisons;
 import dev.confab.internal.text.Passwords;
 import dev.confab.internal.text.SecretNames;
 import java.util.Collections;
@@ -13,7 +14,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * What differs between two namespaces, or between two moments of one, sorted by key. Immutable.
+ * What differs between two namespaces, or between two moments of one, sorted by key. If it {@link #isSealed}, none of its texts shows a value.
+ * Immutable.
  *
  * @param from what was compared, for instance {@code prod/acme/orders@12}
  * @param to with what
@@ -29,7 +31,14 @@ public record Comparison(
         SortedMap<String, String> removed) {
 
     /** Both values of a key. Immutable. */
-    public record Values(String before, String after) {}
+    public record Values(String before, String after) {
+
+        /** Without the values, which may be secrets. */
+        @Override
+        public String toString() {
+            return "Values[before=" + Passwords.HIDDEN + ", after=" + Passwords.HIDDEN + "]";
+        }
+    }
 
     public Comparison {
         added = Collections.unmodifiableSortedMap(new TreeMap<>(added));
@@ -37,9 +46,9 @@ public record Comparison(
         removed = Collections.unmodifiableSortedMap(new TreeMap<>(removed));
     }
 
-    /** Compares what was with what was. */
+    /** Compares what was with what was. A value that was only resealed is no difference if the node of the first view can decrypt both. */
     public static Comparison of(PastView before, PastView after) {
-        return of(before.toString(), before.toMap(), after.toString(), after.toMap());
+        return before.compareWith(after);
     }
 
     /** Compares two maps, which go by those names. */
@@ -61,6 +70,14 @@ public record Comparison(
     /** Whether {@link #toText()} hides the whole value of that key. */
     public static boolean isSecret(String key) {
         return SecretNames.isHiddenInText(key);
+    }
+
+    /**
+     * Whether Confab made it of a namespace under a sealed prefix. Then its maps hold secrets, or sealed text if the node cannot decrypt it,
+     * and its texts have {@code <sealed>} for each value. No part of this record's equality, and a copy does not have it.
+     */
+    public boolean isSealed() {
+        return SealedComparisons.isSealed(this);
     }
 
     /** Whether nothing differs. */
@@ -92,7 +109,7 @@ public record Comparison(
 
     /**
      * In the style of {@link #toText()}, but hides the values of exactly those keys. All other values are shown as they are, including
-     * passwords inside them. To hide more than {@code toText()} does, use {@link #toTextAlsoHiding}.
+     * passwords inside them, unless it {@link #isSealed}. To hide more than {@code toText()} does, use {@link #toTextAlsoHiding}.
      */
     public String toText(Predicate<String> isSecret) {
         return new ComparisonText(this, isSecret).text(UnaryOperator.identity());

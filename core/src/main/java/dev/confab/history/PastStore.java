@@ -2,6 +2,7 @@ package dev.confab.history;
 
 import dev.confab.internal.history.History;
 import dev.confab.internal.history.PastStoreAccess;
+import dev.confab.internal.history.Unsealer;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -10,18 +11,30 @@ import java.util.stream.Collectors;
 public final class PastStore {
 
     static {
-        PastStoreAccess.STORE.register(PastStore::new);
+        PastStoreAccess.STORE.register(new PastStoreAccess() {
+            @Override
+            public PastStore create(History history, long revision) {
+                return new PastStore(history, revision, Unsealer.NONE);
+            }
+
+            @Override
+            public PastStore openedBy(PastStore stored, Unsealer unsealer) {
+                return new PastStore(stored.history, stored.revision, unsealer);
+            }
+        });
     }
 
     private final History history;
     private final long revision;
+    private final Unsealer unsealer;
 
     /** What {@link #namespaces} made of all. */
     private volatile Map<String, PastView> made = Map.of();
 
-    private PastStore(History history, long revision) {
+    private PastStore(History history, long revision, Unsealer unsealer) {
         this.history = history;
         this.revision = revision;
+        this.unsealer = unsealer;
     }
 
     /** The revision at which it was so. */
@@ -36,7 +49,7 @@ public final class PastStore {
      */
     public PastView map(String namespace) {
         PastView known = made.get(namespace);
-        return known == null ? history.at(namespace, revision) : known;
+        return unsealer.open(known == null ? history.at(namespace, revision) : known);
     }
 
     /**

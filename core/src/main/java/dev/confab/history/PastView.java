@@ -1,27 +1,43 @@
 package dev.confab.history;
 
 import dev.confab.internal.history.PastViewAccess;
+import dev.confab.internal.history.Unsealer;
 import dev.confab.internal.state.Namespace;
 import dev.confab.model.VersionedValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A namespace as it was. Immutable, and stays readable whatever becomes of the history. */
+/**
+ * A namespace as it was. Under a sealed prefix each read decrypts what it returns, in a fraction of a millisecond for each value. Immutable,
+ * and stays readable whatever becomes of the history.
+ */
 public final class PastView {
 
     static {
-        PastViewAccess.VIEW.register(PastView::new);
+        PastViewAccess.VIEW.register(new PastViewAccess() {
+            @Override
+            public PastView create(String name, long revision, Namespace namespace) {
+                return new PastView(name, revision, namespace, Unsealer.NONE);
+            }
+
+            @Override
+            public PastView openedBy(PastView stored, Unsealer unsealer) {
+                return new PastView(stored.name, stored.revision, stored.namespace, unsealer);
+            }
+        });
     }
 
     private final String name;
     private final long revision;
     private final Namespace namespace;
+    private final Unsealer unsealer;
 
-    private PastView(String name, long revision, Namespace namespace) {
+    private PastView(String name, long revision, Namespace namespace, Unsealer unsealer) {
         this.name = name;
         this.revision = revision;
         this.namespace = namespace;
+        this.unsealer = unsealer;
     }
 
     /** The namespace's name. */
@@ -34,19 +50,26 @@ public final class PastView {
         return revision;
     }
 
-    /** The value of the key as it was. */
+    /**
+     * The value of the key as it was.
+     *
+     * @throws dev.confab.sealing.SealedException if it is sealed, and this node cannot decrypt it
+     */
     public Optional<String> get(String key) {
-        return namespace.get(key).map(VersionedValue::value);
+        return versioned(key).map(VersionedValue::value);
     }
 
-    /** The value of the key as it was, with its version and the revision that wrote it. */
+    /** As {@link #get}, with its version and the revision that wrote it. */
     public Optional<VersionedValue> versioned(String key) {
-        return namespace.get(key);
+        return namespace
+                .get(key)
+                .map(stored -> new VersionedValue(
+                        unsealer.open(name, key, stored.value()), stored.version(), stored.revision()));
     }
 
     /** The keys that existed, sorted. */
     public List<String> keys() {
-        return List.copyOf(toMap().keySet());
+        return List.copyOf(namespace.keys());
     }
 
     /** How many keys existed. */
@@ -54,9 +77,19 @@ public final class PastView {
         return namespace.size();
     }
 
-    /** A sorted copy of all keys and values as they were. */
+    /** A sorted copy of all keys and values as they were, with the sealed text of those that this node cannot decrypt. */
     public SortedMap<String, String> toMap() {
-        return namespace.toMap();
+        SortedMap<String, String> values = namespace.toMap();
+        values.replaceAll((key, stored) -> unsealer.openIfPossible(name, key, stored));
+        return values;
+    }
+
+    Comparison compareWith(PastView after) {
+        return unsealer.compare(side(), after.side());
+    }
+
+    private Unsealer.Side side() {
+        return new Unsealer.Side(toString(), name, namespace.toMap());
     }
 
     /** Name and revision, without the values. */

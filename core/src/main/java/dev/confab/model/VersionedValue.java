@@ -7,4 +7,11 @@ package dev.confab.model;
  *     out of a bundle, which no commit wrote
  * @param revision the commit that wrote this value; 0 for one out of a bundle
  */
-public record VersionedValue(String value, long version, long revision) {}
+public record VersionedValue(String value, long version, long revision) {
+
+    /** Without the value, which may be a secret. */
+    @Override
+    public String toString() {
+        return "VersionedValue[version=" + version + ", revision=" + revision + "]";
+    }
+}

@@ -9,9 +9,11 @@ import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.RolloutText;
+import dev.confab.internal.state.seal.SealedText;
 import dev.confab.model.VersionedValue;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +26,9 @@ final class AuditEntries {
     /** What was refused at a revision came after the commit of that revision. */
     static final Comparator<AuditEntry> NEWEST_FIRST =
             Comparator.comparingLong(AuditEntry::revision).reversed().thenComparing(AuditEntry::isCommitted);
+
+    /** Stands for the candidate that removes its key. */
+    static final String REMOVAL = "(remove)";
 
     private static final String PENDING = "pending";
 
@@ -69,6 +74,14 @@ final class AuditEntries {
         if (SystemNamespaces.isAccess(namespace)) {
             return new AuditChange("grant", SystemNamespaces.subject(namespace), key, before, after);
         }
+        if (SystemNamespaces.isSealed(namespace)) {
+            return new AuditChange(
+                    "seal",
+                    SystemNamespaces.subject(namespace),
+                    "",
+                    before.map(AuditEntries::keyId),
+                    after.map(AuditEntries::keyId));
+        }
         if (namespace.equals(SystemNamespaces.ACCESS_MODE)) {
             return new AuditChange("access-mode", Grant.EVERYTHING, "", before, after);
         }
@@ -87,8 +100,17 @@ final class AuditEntries {
         }
     }
 
+    /** Before rules 4 any text could be written there. */
+    private static String keyId(String publicKey) {
+        try {
+            return SealedText.keyId(Base64.getDecoder().decode(publicKey));
+        } catch (IllegalArgumentException e) {
+            return "(no key)";
+        }
+    }
+
     private static String candidate(String text) {
-        return Objects.requireNonNullElse(RolloutText.candidate(text), "(remove)");
+        return Objects.requireNonNullElse(RolloutText.candidate(text), REMOVAL);
     }
 
     /** Without what is kept to come: there are values in it, of any keys. */

@@ -12,6 +12,9 @@ public record ComparisonText(Comparison comparison, Predicate<String> isSecret) 
 
     public static final String HIDDEN = Passwords.HIDDEN;
 
+    /** Stands for each value of a comparison that {@link Comparison#isSealed}. */
+    public static final String SEALED = "<sealed>";
+
     /** Returns the unified diff; {@code mask} changes each value before it is printed. */
     public String text(UnaryOperator<String> mask) {
         if (comparison.isEmpty()) {
@@ -67,6 +70,9 @@ public record ComparisonText(Comparison comparison, Predicate<String> isSecret) 
     }
 
     private @Nullable String shown(String key, @Nullable String value) {
+        if (value != null && comparison.isSealed()) {
+            return SEALED;
+        }
         return value == null || !isSecret.test(key) ? value : HIDDEN;
     }
 }

@@ -8,5 +8,9 @@ public interface PastStoreAccess {
 
     ApiAccess<PastStoreAccess> STORE = ApiAccess.to(PastStore.class);
 
+    /** Returns a store of the stored text. */
     PastStore create(History history, long revision);
+
+    /** Returns the same store, read through that unsealer. */
+    PastStore openedBy(PastStore stored, Unsealer unsealer);
 }

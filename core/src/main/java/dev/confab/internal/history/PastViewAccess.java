@@ -9,5 +9,9 @@ public interface PastViewAccess {
 
     ApiAccess<PastViewAccess> VIEW = ApiAccess.to(PastView.class);
 
+    /** Returns a view of the stored text. */
     PastView create(String name, long revision, Namespace namespace);
+
+    /** Returns the same view, read through that unsealer. */
+    PastView openedBy(PastView stored, Unsealer unsealer);
 }

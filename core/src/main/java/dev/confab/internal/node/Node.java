@@ -8,6 +8,7 @@ import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.health.LeaderChanges;
 import dev.confab.internal.health.NodeHealth;
 import dev.confab.internal.history.History;
+import dev.confab.internal.history.Unsealer;
 import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.Identity;
 import dev.confab.internal.local.LocalState;
@@ -261,6 +262,12 @@ public final class Node implements AutoCloseable {
     /** What was, on this node. */
     public History history() {
         return local.history();
+    }
+
+    /** Decrypts what the {@link #history} gives. */
+    public Unsealer unsealer() {
+        return new Unsealer(
+                () -> (reads.isShowingBundle() ? reads.stableState() : replica().state()).seals(), reads.keyring());
     }
 
     /** The head of the replica; what the application reads may be behind it, see {@link ReadPath#position}. */

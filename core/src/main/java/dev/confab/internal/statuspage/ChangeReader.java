@@ -20,8 +20,8 @@ final class ChangeReader {
     /** Rollouts have a section of their own, and their steps would push out all else. */
     private static final Set<String> UNLISTED = Set.of("compaction", "rollout", "candidate");
 
-    /** Their values are rights and modes. No rollback undoes them. */
-    private static final Set<String> ACCESS = Set.of("grant", "access-mode");
+    /** Their values are rights, modes and the ids of keys. No rollback undoes them. */
+    private static final Set<String> ACCESS = Set.of("grant", "access-mode", "seal");
 
     private final FirstKeys keys = new FirstKeys();
 

@@ -1,5 +1,6 @@
 package dev.confab.internal.statuspage;
 
+import dev.confab.internal.history.SealedAudit;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
@@ -74,14 +75,17 @@ final class ConfigurationReader {
         Namespace namespace = SystemNamespaces.isReserved(name) ? State.EMPTY.namespace(name) : state.namespace(name);
         KeyPages.Page page = keyPages.page(namespace, slice);
         List<KeyValue> keys = page.keys().stream()
-                .map(key -> new KeyValue(Excerpt.of(key), value(namespace, key)))
+                .map(key -> new KeyValue(Excerpt.of(key), value(name, namespace, key)))
                 .toList();
         Integer matches = slice.search().isEmpty() ? null : page.matches();
         return new NamespaceKeys(name, namespace.size(), namespace.revision(), keys, matches);
     }
 
-    private @Nullable String value(Namespace namespace, String key) {
+    private @Nullable String value(String name, Namespace namespace, String key) {
         String value = hasValues ? namespace.value(key) : null;
+        if (value != null && state.seals().covers(name)) {
+            return SealedAudit.placeholder(value);
+        }
         return value == null ? null : Excerpt.ofValue(key, value, Excerpt.CHARS_MAX);
     }
 }

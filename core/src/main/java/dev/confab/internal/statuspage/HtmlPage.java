@@ -26,6 +26,7 @@ final class HtmlPage {
         changes.addLast();
         new HtmlFleet(page.html, report).add();
         changes.addPending();
+        page.addSealed();
         new HtmlConfiguration(page.html, report.configuration(), query).add();
         page.html.add("</main>").add("</body></html>");
         return page.html.toString();
@@ -63,6 +64,22 @@ final class HtmlPage {
         report.restarts()
                 .forEach(one -> html.add("<li><b>{} {}</b> for {}</li>", one.namespace(), one.key(), one.bean()));
         int more = report.restartCount() - report.restarts().size();
+        html.add(more > 0 ? "<li>and " + more + " more</li></ul></section>" : "</ul></section>");
+    }
+
+    private void addSealed() {
+        StatusReport.Sealed sealed = report.sealed();
+        if (sealed == null) {
+            return;
+        }
+        html.add("<section id=\"sealed\"><h2>Sealed prefixes</h2><ul>");
+        sealed.prefixes()
+                .forEach(one -> html.add(
+                        "<li><b>{}</b> key {} <span class=\"quiet\">· {}</span></li>",
+                        one.prefix(),
+                        one.keyId(),
+                        one.keyHere()));
+        int more = sealed.count() - sealed.prefixes().size();
         html.add(more > 0 ? "<li>and " + more + " more</li></ul></section>" : "</ul></section>");
     }
 

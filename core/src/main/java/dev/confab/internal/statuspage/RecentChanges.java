@@ -4,6 +4,9 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.history.AuditEntry;
 import dev.confab.internal.history.CommitStamp;
 import dev.confab.internal.history.History;
+import dev.confab.internal.history.SealedAudit;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.seal.Seals;
 import dev.confab.internal.statuspage.StatusReport.Change;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,15 +55,25 @@ final class RecentChanges {
      * What was read.
      *
      * @param head of the node just before; null before the first reading
+     * @param seals the prefixes whose values are hidden in the changes
      * @param untilNanos how long it is good if the head stays
      * @param note why there are no changes; null if there is nothing to say
      */
     record Recent(
             @Nullable Head head,
+            Seals seals,
             long untilNanos,
             List<Change> changes,
             @Nullable String note) {
-        private static final Recent NONE = new Recent(null, 0, List.of(), "The history is still being read");
+        private static final Recent NONE =
+                new Recent(null, Seals.NONE, 0, List.of(), "The history is still being read");
+
+        /** Returns the changes, without any value if a prefix may have been sealed since they were read. */
+        List<Change> shown(Seals present, boolean hasValues) {
+            return hasValues && present == seals
+                    ? changes
+                    : changes.stream().map(Change::withoutValues).toList();
+        }
     }
 
     /** @param thread may block on the disk; never interrupted, as the history's files would be closed by that */
@@ -70,14 +83,14 @@ final class RecentChanges {
         this.nanoTime = nanoTime;
     }
 
-    /** The last changes as of that head; older ones if the disk is slow. */
-    Recent at(Head head) {
+    /** The last changes as of that state; older ones if the disk is slow. */
+    Recent at(State state) {
         Recent known = last;
-        if (head.equals(known.head()) && nanoTime.getAsLong() - known.untilNanos() < 0) {
+        if (state.head().equals(known.head()) && nanoTime.getAsLong() - known.untilNanos() < 0) {
             return known;
         }
         try {
-            return begin(head).get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+            return begin(state).get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return last;
@@ -86,45 +99,50 @@ final class RecentChanges {
         }
     }
 
-    private synchronized CompletableFuture<Recent> begin(Head head) {
+    private synchronized CompletableFuture<Recent> begin(State state) {
         if (reading.isDone()) {
-            reading = CompletableFuture.supplyAsync(() -> read(head), thread);
+            reading = CompletableFuture.supplyAsync(() -> read(state), thread);
         }
         return reading;
     }
 
-    private Recent read(Head head) {
+    private Recent read(State state) {
+        Seals seals = state.seals();
+        if (seals != last.seals()) {
+            scanned.clear();
+        }
         List<Change> changes = List.of();
         String note = null;
         try {
-            changes = lastChanges();
+            changes = lastChanges(new SealedAudit(state));
         } catch (RuntimeException e) {
             note = "The history cannot be read here: " + e.getMessage();
         }
-        last = new Recent(head, nanoTime.getAsLong() + KEPT_NANOS, changes, note);
+        last = new Recent(state.head(), seals, nanoTime.getAsLong() + KEPT_NANOS, changes, note);
         return last;
     }
 
-    private List<Change> lastChanges() {
+    private List<Change> lastChanges(SealedAudit audit) {
         List<CommitStamp> commits = history.lastCommits(COMMITS_READ);
         scanned.keySet().retainAll(commits);
         List<Change> changes = new ArrayList<>();
         for (int i = 0; i < commits.size() && changes.size() < CHANGES_MAX; i++) {
-            scanned.computeIfAbsent(commits.get(i), this::scan).ifPresent(changes::add);
+            scanned.computeIfAbsent(commits.get(i), commit -> scan(commit, audit))
+                    .ifPresent(changes::add);
         }
         long oldest = commits.size() < COMMITS_READ
                 ? 0
                 : commits.get(COMMITS_READ - 1).revision();
         history.refusalsSince(oldest).stream()
-                .flatMap(refusal -> refused(refusal).stream())
+                .flatMap(refusal -> refused(audit.hide(refusal)).stream())
                 .limit(CHANGES_MAX)
                 .forEach(changes::add);
         return changes.stream().sorted(NEWEST_FIRST).limit(CHANGES_MAX).toList();
     }
 
-    private Optional<Change> scan(CommitStamp commit) {
+    private Optional<Change> scan(CommitStamp commit, SealedAudit audit) {
         ChangeReader reader = new ChangeReader();
-        return history.scan(commit, reader::add).flatMap(reader::change);
+        return history.scan(commit, change -> reader.add(audit.hide(change))).flatMap(reader::change);
     }
 
     private static Optional<Change> refused(AuditEntry refusal) {

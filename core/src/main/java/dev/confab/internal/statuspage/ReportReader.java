@@ -5,10 +5,12 @@ import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.seal.Seals;
 import dev.confab.internal.statuspage.RecentChanges.Recent;
-import dev.confab.internal.statuspage.StatusReport.Change;
 import dev.confab.internal.statuspage.StatusReport.PendingChange;
 import dev.confab.internal.statuspage.StatusReport.Restart;
+import dev.confab.internal.statuspage.StatusReport.Sealed;
+import dev.confab.internal.statuspage.StatusReport.SealedPrefix;
 import dev.confab.internal.statuspage.StatusReport.Self;
 import dev.confab.internal.statuspage.StatusReport.Voter;
 import dev.confab.model.Pending;
@@ -16,6 +18,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** Makes a report out of what a node knows; asks no other one. Thread-safe. */
 final class ReportReader {
@@ -23,6 +26,7 @@ final class ReportReader {
     private static final int PENDING_MAX = 20;
     private static final int PENDING_KEYS_MAX = 5;
     private static final int RESTARTS_MAX = 20;
+    private static final int SEALED_MAX = 50;
 
     private final Node node;
     private final StartCheck startCheck;
@@ -45,7 +49,8 @@ final class ReportReader {
      */
     StatusReport read(PageQuery query, boolean hasValues, boolean listsEmptyNamespaces) {
         State state = node.reads().stableState();
-        Recent recent = recentChanges.at(node.head());
+        State replicated = node.replica().state();
+        Recent recent = recentChanges.at(replicated);
         FleetReader fleet = new FleetReader(node);
         List<Voter> voters = fleet.voters();
         List<Pending> pending = ScheduleIndex.pending(state, PENDING_MAX);
@@ -57,14 +62,13 @@ final class ReportReader {
                 restarts.size(),
                 restarts.stream().limit(RESTARTS_MAX).map(ReportReader::restart).toList(),
                 RolloutReader.read(node.rollouts().statuses(), hasValues),
-                hasValues
-                        ? recent.changes()
-                        : recent.changes().stream().map(Change::withoutValues).toList(),
+                recent.shown(replicated.seals(), hasValues),
                 recent.note(),
                 fleet.fleet(),
                 voters,
                 (int) ScheduleIndex.size(state),
                 pending.stream().map(ReportReader::pendingChange).toList(),
+                sealed(state.seals()),
                 new ConfigurationReader(state, keyPages, hasValues).read(query, listsEmptyNamespaces));
     }
 
@@ -83,6 +87,17 @@ final class ReportReader {
                 node.nodeHealth().viewAge().map(Duration::toMillis).orElse(null),
                 leader,
                 mode == AccessMode.OFF ? null : mode.name().toLowerCase(Locale.ROOT));
+    }
+
+    private @Nullable Sealed sealed(Seals seals) {
+        List<SealedPrefix> first = seals.all().stream()
+                .limit(SEALED_MAX)
+                .map(seal -> new SealedPrefix(
+                        Excerpt.of(seal.prefix()),
+                        seal.keyId(),
+                        node.reads().keyring().has(seal.prefix(), seal.keyId())))
+                .toList();
+        return first.isEmpty() ? null : new Sealed(seals.all().size(), first);
     }
 
     private static Restart restart(PendingRestart pending) {

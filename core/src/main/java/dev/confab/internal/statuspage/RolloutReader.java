@@ -2,11 +2,13 @@ package dev.confab.internal.statuspage;
 
 import dev.confab.history.AuditChange;
 import dev.confab.history.Comparison;
+import dev.confab.internal.history.ComparisonText;
 import dev.confab.internal.rollout.RolloutStatuses;
 import dev.confab.rollout.RolloutStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Picks what the page shows of rollouts. */
 final class RolloutReader {
@@ -53,7 +55,11 @@ final class RolloutReader {
                 "value",
                 namespace,
                 key,
-                Optional.ofNullable(both == null ? changes.removed().get(key) : both.before()),
-                Optional.ofNullable(both == null ? changes.added().get(key) : both.after()));
+                shown(changes, both == null ? changes.removed().get(key) : both.before()),
+                shown(changes, both == null ? changes.added().get(key) : both.after()));
+    }
+
+    private static Optional<String> shown(Comparison changes, @Nullable String value) {
+        return Optional.ofNullable(value).map(text -> changes.isSealed() ? ComparisonText.SEALED : text);
     }
 }

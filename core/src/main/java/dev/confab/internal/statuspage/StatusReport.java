@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param historyNote why there are no changes, or fewer than there could be; null if there is nothing to say
  * @param voters who votes, by name
  * @param pendingCount how many changes the cluster will make by itself; the first of them are in {@code pending}
+ * @param sealed null if no prefix is sealed
  */
 record StatusReport(
         Instant time,
@@ -30,6 +31,7 @@ record StatusReport(
         List<Voter> voters,
         int pendingCount,
         List<PendingChange> pending,
+        @Nullable Sealed sealed,
         Configuration configuration) {
 
     /**
@@ -174,6 +176,17 @@ record StatusReport(
             String state,
             @Nullable Long revision,
             @Nullable Long heardMillisAgo) {}
+
+    /** How many prefixes are sealed, and the first of them. */
+    record Sealed(int count, List<SealedPrefix> prefixes) {}
+
+    /** @param hasKey whether this node has the private key of that id for the whole prefix */
+    record SealedPrefix(String prefix, String keyId, boolean hasKey) {
+
+        String keyHere() {
+            return hasKey ? "this node has the key" : "this node does not have the key";
+        }
+    }
 
     /** A change that the cluster makes by itself. */
     record PendingChange(String id, Instant due, String author, String reason, List<String> changes, String cancel) {}

@@ -29,6 +29,7 @@ final class TextPage {
         page.addChanges();
         page.addFleet();
         page.addPending();
+        page.addSealed();
         page.addConfiguration(query);
         return page.out.toString();
     }
@@ -129,6 +130,14 @@ final class TextPage {
             report.pending()
                     .forEach(pending -> line("  " + Times.ago(Duration.between(pending.due(), report.time())) + "  "
                             + String.join(", ", pending.changes()) + "  cancel: " + pending.cancel()));
+        }
+    }
+
+    private void addSealed() {
+        StatusReport.Sealed sealed = report.sealed();
+        if (sealed != null) {
+            title("SEALED PREFIXES: " + sealed.count());
+            sealed.prefixes().forEach(one -> line("  " + one.prefix() + "  key " + one.keyId() + "  " + one.keyHere()));
         }
     }
 

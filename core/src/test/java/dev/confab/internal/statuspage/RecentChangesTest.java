@@ -29,33 +29,33 @@ final class RecentChangesTest {
     void shouldNotWaitForADiskThatDoesNotAnswer() {
         RecentChanges changes = of(HistoryOptions.DEFAULT);
 
-        changes.at(STATE.head());
-        changes.at(STATE.head());
+        changes.at(STATE);
+        changes.at(STATE);
 
-        assertThat(changes.at(STATE.head()).note()).isEqualTo("The history is still being read");
+        assertThat(changes.at(STATE).note()).isEqualTo("The history is still being read");
         assertThat(thread).as("readings").hasSize(1);
     }
 
     @Test
     void shouldReadOnceForManyReaders() {
         RecentChanges changes = of(HistoryOptions.DEFAULT);
-        changes.at(STATE.head());
+        changes.at(STATE);
         thread.remove().run();
 
-        assertThat(changes.at(STATE.head()).note()).isNull();
+        assertThat(changes.at(STATE).note()).isNull();
         assertThat(thread).isEmpty();
 
         nanoTime.addAndGet(RecentChanges.KEPT_NANOS);
-        changes.at(STATE.head());
+        changes.at(STATE);
         assertThat(thread).as("readings after a while").hasSize(1);
     }
 
     @Test
     void shouldSayThatANodeKeepsNoHistory() {
         RecentChanges changes = of(HistoryOptions.DEFAULT.off());
-        changes.at(STATE.head());
+        changes.at(STATE);
         thread.remove().run();
 
-        assertThat(changes.at(STATE.head()).note()).contains("keeps no history");
+        assertThat(changes.at(STATE).note()).contains("keeps no history");
     }
 }

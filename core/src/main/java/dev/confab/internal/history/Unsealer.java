@@ -1,0 +1,127 @@
+package dev.confab.internal.history;
+
+import dev.confab.history.Comparison;
+import dev.confab.history.HistoryPage;
+import dev.confab.history.PastCommit;
+import dev.confab.history.PastCommit.KeyStep;
+import dev.confab.history.PastStore;
+import dev.confab.history.PastView;
+import dev.confab.internal.seal.Keyring;
+import dev.confab.internal.state.seal.SealedText;
+import dev.confab.internal.state.seal.Seals;
+import dev.confab.sealing.SealedException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Turns the stored text that a {@link History} gives into what an application reads. It decrypts on the caller's thread and keeps no
+ * plaintext. Prefixes are never unsealed, so the present ones also say what is secret in the past. Thread-safe.
+ */
+public final class Unsealer {
+
+    /** Knows no sealed prefix, so it leaves all text as it is stored. */
+    public static final Unsealer NONE = new Unsealer(() -> Seals.NONE, Keyring.EMPTY);
+
+    private final Supplier<Seals> seals;
+    private final Keyring keyring;
+
+    /** Stored values of a namespace, and what a comparison calls them. */
+    public record Side(String title, String namespace, Map<String, String> stored) {}
+
+    public Unsealer(Supplier<Seals> seals, Keyring keyring) {
+        this.seals = seals;
+        this.keyring = keyring;
+    }
+
+    /**
+     * Returns the plaintext of a stored value.
+     *
+     * @throws SealedException if this node cannot decrypt it
+     */
+    public String open(String namespace, String key, String stored) {
+        return seals.get().isCiphertext(namespace, stored)
+                ? decrypt(namespace, key, stored).orElseThrow(() -> keyring.failure(namespace, key, stored))
+                : stored;
+    }
+
+    /** As {@link #open}, but returns the sealed text if this node cannot decrypt it. */
+    public String openIfPossible(String namespace, String key, String stored) {
+        return seals.get().isCiphertext(namespace, stored)
+                ? decrypt(namespace, key, stored).orElse(stored)
+                : stored;
+    }
+
+    /** As for present values, a plaintext that looks sealed counts as damaged. */
+    private Optional<String> decrypt(String namespace, String key, String sealed) {
+        return keyring.open(namespace, key, sealed).filter(text -> !SealedText.isSealed(text));
+    }
+
+    /** Returns that view, decrypting each value when it is read. */
+    public PastView open(PastView stored) {
+        return PastViewAccess.VIEW.get().openedBy(stored, this);
+    }
+
+    /** Returns that store, decrypting each value when it is read. */
+    public PastStore open(PastStore stored) {
+        return PastStoreAccess.STORE.get().openedBy(stored, this);
+    }
+
+    /** Returns that page with the plaintext of all values that this node can decrypt. */
+    public HistoryPage open(String namespace, HistoryPage stored) {
+        if (!isSealed(namespace)) {
+            return stored;
+        }
+        List<PastCommit> commits =
+                stored.commits().stream().map(commit -> open(namespace, commit)).toList();
+        return new HistoryPage(commits, stored.next(), stored.oldestReadable());
+    }
+
+    private PastCommit open(String namespace, PastCommit stored) {
+        return new PastCommit(
+                stored.revision(),
+                stored.time(),
+                stored.author(),
+                stored.node(),
+                stored.reason(),
+                stored.changes().stream().map(step -> open(namespace, step)).toList(),
+                stored.rollbackTo(),
+                stored.rolledBackBy());
+    }
+
+    private KeyStep open(String namespace, KeyStep step) {
+        return new KeyStep(
+                step.key(),
+                step.version(),
+                step.oldValue().map(text -> openIfPossible(namespace, step.key(), text)),
+                step.newValue().map(text -> openIfPossible(namespace, step.key(), text)));
+    }
+
+    /** Compares plaintext as far as this node can decrypt it, so a value that was only resealed is no difference. */
+    public Comparison compare(Side before, Side after) {
+        if (!isSealed(before.namespace()) && !isSealed(after.namespace())) {
+            return Comparison.of(before.title(), before.stored(), after.title(), after.stored());
+        }
+        Comparison opened =
+                Comparison.of(before.title(), differing(before, after), after.title(), differing(after, before));
+        return SealedComparisons.marked(opened, true);
+    }
+
+    /** The same text in the same place has the same plaintext, and need not be decrypted. */
+    private Map<String, String> differing(Side side, Side other) {
+        boolean isSamePlace = side.namespace().equals(other.namespace());
+        Map<String, String> values = new HashMap<>();
+        side.stored().forEach((key, stored) -> {
+            if (!isSamePlace || !stored.equals(other.stored().get(key))) {
+                values.put(key, openIfPossible(side.namespace(), key, stored));
+            }
+        });
+        return values;
+    }
+
+    private boolean isSealed(String namespace) {
+        return seals.get().covers(namespace);
+    }
+}
