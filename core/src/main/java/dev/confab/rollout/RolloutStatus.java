@@ -41,10 +41,14 @@ public interface RolloutStatus {
     /** The namespaces of its keys, sorted. */
     List<String> namespaces();
 
-    /** The stable values against the candidates, by namespace. Empty after its end; the audit has them then. */
+    /** The stable values against the candidates, by namespace. Empty after its end; the audit has them then. Sealed values are plaintext
+     * if this node can decrypt them, and {@linkplain Comparison#isSealed never printed}. */
     SortedMap<String, Comparison> changes();
 
-    /** The living nodes that are to have the candidates, sorted; empty after its end. */
+    /**
+     * The living nodes that are to have the candidates, sorted; empty after its end. In a rollout for requests these include other nodes
+     * that lack a grant or a key, since only asking them shows that.
+     */
     List<String> nodes();
 
     /** The other living nodes, each with the reason why not, for people; empty after its end. */

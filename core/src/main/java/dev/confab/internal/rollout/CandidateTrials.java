@@ -5,6 +5,7 @@ import dev.confab.internal.replica.CandidateFaults;
 import dev.confab.internal.replica.CandidateOverlay;
 import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.internal.text.Log;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +118,15 @@ final class CandidateTrials implements CandidateFaults {
     }
 
     private void takeIfWaiting(String id, Trial trial, long nowNanos) {
-        if (trial.phase() == Trial.Phase.WAITING) {
+        if (trial.phase() != Trial.Phase.WAITING) {
+            return;
+        }
+        Optional<String> unreadable =
+                own.unreadableCandidate(host.overlay().state().stable(), id);
+        if (unreadable.isPresent()) {
+            trial.refuse("a candidate is unreadable: " + unreadable.get(), nowNanos);
+            log.warn("[{}] {}", own.node(), givenUp(id, trial));
+        } else {
             log.info("[{}] takes the candidates of rollout {}", own.node(), id);
             trial.take(host.overlay().state().revision(), nowNanos);
             host.overlay().take(id);
@@ -129,12 +138,24 @@ final class CandidateTrials implements CandidateFaults {
         if (isAnyShown() && nowNanos - nextStepNanos >= 0) {
             nextStepNanos = nowNanos + STEP_NANOS;
             for (Candidates each : host.overlay().state().candidates()) {
-                find(each.rollout()).ifPresent(trial -> trial.onServed(each.servedStep(), nowNanos));
+                find(each.rollout()).ifPresent(trial -> trial.onServed(servedStep(each), nowNanos));
             }
             checks.run(nowNanos);
             trials.forEach((id, trial) -> step(id, trial, nowNanos));
             save(host.disk(), nowNanos);
         }
+    }
+
+    /** A sealed candidate can have the plaintext of the stable value. If all do, no request can tell, and none is waited for. */
+    private int servedStep(Candidates candidates) {
+        boolean isSameAsStable = candidates.namespaces().stream()
+                .allMatch(name -> candidates.valuesIn(name).isEmpty());
+        if (!isSameAsStable || candidates.isForNode()) {
+            return candidates.servedStep();
+        }
+        return Rollouts.findOpen(host.overlay().state(), candidates.rollout())
+                .map(rollout -> rollout.progress().step())
+                .orElse(0);
     }
 
     long nanosUntilDue(long nowNanos) {

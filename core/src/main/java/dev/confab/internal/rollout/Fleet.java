@@ -81,6 +81,7 @@ final class Fleet {
             run.everRead.or(last.everRead);
             run.crashes = last.crashes;
             run.certificate = last.certificate; // the candidates may end this run before it is asked
+            run.keyPrefixes = last.keyPrefixes;
         }
         run.hasEnded = isPast;
         if (!isPast && NodeAudience.includes(rollout, node)) {
@@ -96,7 +97,7 @@ final class Fleet {
     /** A node joins the rollout when it is first permitted to. */
     private void checkAccess(NodeRun run) {
         boolean wasPermitted = run.isPermitted;
-        run.isPermitted = access.permits(run.certificate);
+        run.isPermitted = access.permits(run.certificate) && access.hasKeys(run.keyPrefixes);
         if (wasPermitted || !run.isPermitted || run.hasEnded) {
             return;
         }
@@ -151,12 +152,15 @@ final class Fleet {
     void identify(Reports reports) {
         running().forEach(run -> {
             run.certificate = reports.certificates().getOrDefault(run.id(), run.certificate);
+            if (reports.hasAnswered(run.id())) {
+                run.keyPrefixes = reports.keyPrefixes(run.id());
+            }
             run.isUnaffected |= reports.outdated().contains(run.id());
             checkAccess(run);
         });
     }
 
-    /** Whether that node counts only after it has proven its certificate. */
+    /** Whether that node counts only after it has proven its certificate and named its keys. */
     boolean isUnidentified(PeerId node) {
         NodeRun run = runs.get(node);
         return run != null && !run.hasEnded && !run.isPermitted && run.certificate == null && !run.isUnaffected;
@@ -206,9 +210,16 @@ final class Fleet {
         return running().filter(run -> run.isPermitted);
     }
 
-    /** The running nodes that lack READ, or have not proven that they have it. */
+    /** The running nodes that lack READ or a key, or have not shown that they have them. */
     Stream<NodeRun> leftOut() {
         return running().filter(run -> !run.isPermitted);
+    }
+
+    /** How many running nodes are left out only because they lack a key. */
+    long withoutKey() {
+        return leftOut()
+                .filter(run -> run.keyPrefixes != null && access.permits(run.certificate))
+                .count();
     }
 
     /** The nodes that have the candidates, those that died with them included. */

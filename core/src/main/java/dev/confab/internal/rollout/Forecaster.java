@@ -31,6 +31,7 @@ final class Forecaster {
     private final RolloutRecord rollout;
     private final List<String> steps = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private String leftOutForKey = "";
 
     Forecaster(Command.StartRollout start, RolloutKeys keys, RolloutAccess access) {
         this.plan = start.plan();
@@ -61,16 +62,24 @@ final class Forecaster {
                         .map(Member::id)
                         .collect(Collectors.toSet()));
         if (!certificates.isEmpty() && certificates.values().stream().noneMatch(access::permits)) {
-            return stall(
-                    rollout.isForRequests() ? "at step 1" : "before the first step",
-                    access.nobodyHasRead(plan.audience(), certificates.values()));
+            return stallAtStart(access.nobodyHasRead(plan.audience(), certificates.values()));
         }
         warnOfMissingGrants(certificates, answers);
         Reports reports = answers.permittedBy(access);
+        Reports withKeys = reports.withKeysFor(access);
+        long withoutKey = certificates.keySet().stream()
+                .filter(node -> reports.hasAnswered(node) && !withKeys.hasAnswered(node))
+                .count();
+        if (withoutKey > 0) {
+            if (certificates.keySet().stream().noneMatch(withKeys::hasAnswered)) {
+                return stallAtStart(access.nobodyHasKey(plan.audience(), withoutKey));
+            }
+            leftOutForKey = "; " + access.leftOutForKey(withoutKey);
+        }
         Readers readers = new Readers(rollout, keys);
-        readers.learn(nodes, reports);
+        readers.learn(nodes, withKeys);
         readers.learnOfLeftOut(answers, access);
-        return rollout.isForRequests() ? forRequests(reports, readers) : forNodes(nodes, reports, readers, voters);
+        return rollout.isForRequests() ? forRequests(withKeys, readers) : forNodes(nodes, reports, readers, voters);
     }
 
     /** Once grants are enforced it is normal that other tenants are left out, so then only nodes that read the keys are named. */
@@ -91,17 +100,20 @@ final class Forecaster {
 
     /** Release 0.2.0 reports no reader, so none is missed if such a node is there. */
     private String forRequests(Reports reports, Readers readers) {
-        steps.add("to " + plan.audience());
+        steps.add("to " + plan.audience() + leftOutForKey);
         plan.steps().forEach(step -> addStep(step + " of them"));
         boolean mayBeRead = reports.byNode().keySet().stream()
                 .anyMatch(node -> reports.role(node) == NodeReport.Role.UNKNOWN
                         || !reports.keyUse(node, rollout.id()).read().isEmpty());
         return mayBeRead
-                ? stallForGrant(readers).orElseGet(() -> promotion(", if requests read it at each step"))
+                ? stallForLeftOut(readers).orElseGet(() -> promotion(", if requests read it at each step"))
                 : stall(
                         "at step 1",
-                        "no node" + (access.isEnforced() ? " with READ" : "") + " has a setting on "
-                                + keys.describe(keys.all()) + ", so no request gets it");
+                        "no node"
+                                + (access.needsKey()
+                                        ? " with " + access.key()
+                                        : access.isEnforced() ? " with READ" : "")
+                                + " has a setting on " + keys.describe(keys.all()) + ", so no request gets it");
     }
 
     private String forNodes(List<Member> nodes, Reports reports, Readers readers, VoterRisk voters) {
@@ -118,17 +130,17 @@ final class Forecaster {
         StepPlanner everybody = new StepPlanner(rollout, fleet, readers, reports, voters);
         everybody.fill(Step.percent(100));
         steps.add("to " + plan.audience() + ": " + audience + " now, of which " + everybody.holders()
-                + " can have it before the promotion");
+                + " can have it before the promotion" + leftOutForKey);
         if (everybody.holders() == 0) {
             return stall(
                     "before the first step",
                     "no node can try it, since the leader and a majority of the voters never do; add a node, or promote it by hand");
         }
-        Optional<String> stall = stallForGrant(readers);
+        Optional<String> stall = stallForLeftOut(readers);
         if (stall.isPresent()) {
             return stall.get();
         }
-        readersWarning(readers, reports).ifPresent(warnings::add);
+        readersWarning(readers, reports.withKeysFor(access)).ifPresent(warnings::add);
         PeerId leader = voters.leader();
         if (leader != null && reports.hasAnswered(leader) && reports.role(leader) == NodeReport.Role.UNKNOWN) {
             warnings.add("the leader runs release 0.2.0, which may choose nodes that do not read the keys");
@@ -138,8 +150,8 @@ final class Forecaster {
                 .orElseGet(() -> promotion(""));
     }
 
-    private Optional<String> stallForGrant(Readers readers) {
-        return readers.missingGrant(access).map(why -> stall("at step 1", why));
+    private Optional<String> stallForLeftOut(Readers readers) {
+        return readers.leftOut(access).map(why -> stall("at step 1", why));
     }
 
     /** Release 0.2.0 reports its readers only for rollouts that have started. */
@@ -205,6 +217,10 @@ final class Forecaster {
         return isPaused
                 ? "it stays at step 1 until it is advanced, resumed or promoted"
                 : "then it is promoted for everybody" + condition;
+    }
+
+    private String stallAtStart(String why) {
+        return stall(rollout.isForRequests() ? "at step 1" : "before the first step", why);
     }
 
     private String stall(String where, String why) {

@@ -55,6 +55,7 @@ public final class NodeAudience {
                     : "it is a command";
         }
         return (access.isEnforced() ? "it lacks " + access.right() + ", or " : "")
+                + (access.needsKey() ? "it lacks " + access.key() + ", or " : "")
                 + "no step has included it yet; readers come first, voters come last, and only a minority of them";
     }
 }

@@ -6,6 +6,7 @@ import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.state.rollout.Rollouts;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,8 +16,15 @@ import java.util.Optional;
  * @param start differs with each start of the node
  * @param canVote whether it has a data directory
  * @param hasCheck whether its application has registered a check
+ * @param keyPrefixes the prefixes for which it has a private key
  */
-record NodeReport(long start, boolean canVote, Role role, boolean hasCheck, Map<String, Finding> byRollout) {
+record NodeReport(
+        long start,
+        boolean canVote,
+        Role role,
+        boolean hasCheck,
+        List<String> keyPrefixes,
+        Map<String, Finding> byRollout) {
 
     static final String SUBJECT = "rollouts.report";
 
@@ -71,7 +79,9 @@ record NodeReport(long start, boolean canVote, Role role, boolean hasCheck, Map<
 
         writer.writeBoolean(role == Role.VOTER)
                 .writeBoolean(role == Role.LEADER)
-                .writeBoolean(hasCheck);
+                .writeBoolean(hasCheck)
+                .writeCount(keyPrefixes.size());
+        keyPrefixes.forEach(writer::writeString);
         byRollout.forEach((id, finding) -> writer.writeBytes(finding.keys.read().toByteArray())
                 .writeBytes(finding.keys.needingRestart().toByteArray())
                 .writeString(finding.pendingReason));
@@ -87,14 +97,15 @@ record NodeReport(long start, boolean canVote, Role role, boolean hasCheck, Map<
                 findings.put(reader.readString(bytes.length), readFirstPart(reader));
             }
             if (reader.remaining() == 0) {
-                return new NodeReport(start, canVote, Role.UNKNOWN, false, findings);
+                return new NodeReport(start, canVote, Role.UNKNOWN, false, List.of(), findings);
             }
 
             Role unlessLeader = reader.readBoolean() ? Role.VOTER : Role.FOLLOWER;
             Role role = reader.readBoolean() ? Role.LEADER : unlessLeader;
             boolean hasCheck = reader.readBoolean();
+            List<String> keyPrefixes = reader.readList(reader.remaining(), () -> reader.readString(reader.remaining()));
             findings.replaceAll((id, first) -> readSecondPart(reader, first));
-            return new NodeReport(start, canVote, role, hasCheck, findings);
+            return new NodeReport(start, canVote, role, hasCheck, keyPrefixes, findings);
         });
     }
 

@@ -62,7 +62,10 @@ public final class NodeRollouts implements Steppable {
         this.start = context.gossip().self().incarnation();
         this.checks = new HealthChecks(threads.listeners());
         this.own = new OwnRollouts(
-                context.gossip().self(), context.transport()::certificate, context.callers()::ofCertificate);
+                context.gossip().self(),
+                context.transport()::certificate,
+                context.callers()::ofCertificate,
+                context.options().keyring());
         this.trials = new CandidateTrials(
                 own,
                 new CandidateTrials.Host(
@@ -72,7 +75,7 @@ public final class NodeRollouts implements Steppable {
                         task -> threads.disk().run(task, Duration.ZERO)),
                 new TrialsFile(directory == null ? null : directory.path()),
                 checks);
-        this.statuses = new RolloutStatuses(context.replica(), context.gossip(), trials, own);
+        this.statuses = new RolloutStatuses(context.replica(), reads.readableState(), context.gossip(), trials, own);
         reads.settings().reportTo(trials);
         reads.watches().reportTo(trials);
         trials.start(nanoTime.getAsLong());
@@ -107,7 +110,7 @@ public final class NodeRollouts implements Steppable {
         if (mayTake()) {
             trials.onTick(nanoTime.getAsLong());
         }
-        Namespace ended = context.replica().state().namespace(SystemNamespaces.ENDED_ROLLOUTS);
+        Namespace ended = reads.position().namespace(SystemNamespaces.ENDED_ROLLOUTS);
         endWaits.stream()
                 .filter(wait -> ended.value(wait.rollout()) != null)
                 .forEach(wait -> wait.over().complete(null));
@@ -132,8 +135,10 @@ public final class NodeRollouts implements Steppable {
         State state = context.replica().state();
         RolloutRecord rollout = RolloutStatuses.require(state, id);
         List<MemberView> nodes = statuses.included(rollout);
+        RolloutAccess access = own.access(state, rollout);
         return Reports.ask(survey, nodes)
-                .thenApply(reports -> reports.permittedBy(own.access(state, rollout))
+                .thenApply(reports -> reports.permittedBy(access)
+                        .withKeysFor(access)
                         .evidence(
                                 id,
                                 nodes.stream().map(node -> node.member().id()).toList()));
@@ -202,7 +207,13 @@ public final class NodeRollouts implements Steppable {
         if (previewed != null) {
             findings.put(NodeReport.PREVIEW, NodeReport.Finding.without(KeyUse.of(reads, previewed)));
         }
-        return new NodeReport(start, context.directory() != null, role(), !checks.isEmpty(), findings);
+        return new NodeReport(
+                start,
+                context.directory() != null,
+                role(),
+                !checks.isEmpty(),
+                context.options().keyring().prefixes(),
+                findings);
     }
 
     private NodeReport.Finding finding(State stable, RolloutRecord rollout) {

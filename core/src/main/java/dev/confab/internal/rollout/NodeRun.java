@@ -3,6 +3,7 @@ package dev.confab.internal.rollout;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
 import java.util.BitSet;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,11 @@ final class NodeRun {
     @Nullable
     String certificate;
 
-    /** The grants let it take part. Otherwise nothing that it says or does counts. */
+    /** The prefixes for which it has a key; null before the first answer. */
+    @Nullable
+    List<String> keyPrefixes;
+
+    /** The grants and its keys let it take part. Otherwise nothing that it says or does counts. */
     boolean isPermitted;
 
     /** No earlier run had its name. */

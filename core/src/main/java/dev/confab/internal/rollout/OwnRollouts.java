@@ -3,14 +3,17 @@ package dev.confab.internal.rollout;
 import dev.confab.access.AccessMode;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.access.Grants;
+import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.internal.text.Log;
+import dev.confab.model.VersionedValue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +23,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the rollouts whose candidates this node is to have: a step includes it, and the grants permit its certificate. The node checks the
- * grants itself, because a threshold includes nodes that the leader has never asked. Only {@link #in} is confined to the node loop.
+ * Finds the rollouts whose candidates this node is to have: a step includes it, the grants permit its certificate, and it has the
+ * keys. The node checks these itself, because a threshold includes nodes that the leader has never asked. Only {@link #in} is confined to the node loop.
  */
 final class OwnRollouts {
 
@@ -30,15 +33,17 @@ final class OwnRollouts {
     private final Member self;
     private final Supplier<String> certificate;
     private final Function<String, Caller> callers;
+    private final Keyring keyring;
     private final Map<String, String> loggedByRollout = new HashMap<>();
     private @Nullable Namespace seenRollouts;
     private List<RolloutRecord> addressed = List.of(); // this node is in their audience
     private List<RolloutRecord> included = List.of();
 
-    OwnRollouts(Member self, Supplier<String> certificate, Function<String, Caller> callers) {
+    OwnRollouts(Member self, Supplier<String> certificate, Function<String, Caller> callers, Keyring keyring) {
         this.self = self;
         this.certificate = certificate;
         this.callers = callers;
+        this.keyring = keyring;
     }
 
     PeerId node() {
@@ -54,7 +59,8 @@ final class OwnRollouts {
                     .filter(rollout -> NodeAudience.matches(rollout.plan().audience(), self))
                     .toList();
             included = addressed.stream()
-                    .filter(rollout -> NodeAudience.includes(rollout, self))
+                    .filter(rollout -> NodeAudience.includes(rollout, self)
+                            && missingKey(state, rollout).isEmpty())
                     .toList();
             loggedByRollout
                     .keySet()
@@ -93,6 +99,36 @@ final class OwnRollouts {
         }
         return Optional.of((access.isEnforced() ? "" : "this node will be left out once grants are enforced: ")
                 + "its certificate lacks READ; " + access.advice(List.of(own)));
+    }
+
+    /** Names the key that this node lacks, if it is in the audience. That holds for the whole rollout: nothing is sealed during one. */
+    Optional<String> missingKey(State state, RolloutRecord rollout) {
+        RolloutAccess access = access(state, rollout);
+        return access.hasKeys(keyring.prefixes())
+                        || !NodeAudience.matches(rollout.plan().audience(), self)
+                ? Optional.empty()
+                : Optional.of("it lacks " + access.key());
+    }
+
+    /** Says why a candidate of that rollout is still ciphertext in the state that the application reads; empty if none is. */
+    Optional<String> unreadableCandidate(State opened, String id) {
+        RolloutRecord rollout =
+                opened.seals().isEmpty() ? null : Rollouts.findOpen(opened, id).orElse(null);
+        if (rollout == null) {
+            return Optional.empty();
+        }
+        Candidates candidates = Candidates.of(opened, rollout);
+        for (String namespace : rollout.namespaces()) {
+            for (Map.Entry<String, @Nullable VersionedValue> entry :
+                    candidates.valuesIn(namespace).entrySet()) {
+                VersionedValue candidate = entry.getValue();
+                if (candidate != null && opened.seals().isCiphertext(namespace, candidate.value())) {
+                    return Optional.ofNullable(keyring.failure(namespace, entry.getKey(), candidate.value())
+                            .getMessage());
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     RolloutAccess access(State state, RolloutRecord rollout) {

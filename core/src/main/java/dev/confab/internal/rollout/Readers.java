@@ -33,6 +33,7 @@ final class Readers {
     private final Set<String> sources = new HashSet<>(); // the certificates whose reports it has taken
     private final Map<String, BitSet> claims =
             new HashMap<>(); // what nodes that are left out say they read, by certificate
+    private final BitSet readWithoutKey = new BitSet();
     private boolean isAnyChecked;
 
     Readers(RolloutRecord rollout, RolloutKeys keys) {
@@ -57,19 +58,34 @@ final class Readers {
         }
     }
 
-    /** Takes note of what the nodes that may not take part say they read. It is no evidence, but can show that a grant is missing. */
+    /** Takes note of what the nodes that may not take part say they read. It is no evidence, but can show that a grant or a key is missing. */
     void learnOfLeftOut(Reports answers, RolloutAccess access) {
         answers.certificates().forEach((node, certificate) -> {
+            KeyUse use = answers.keyUse(node, rollout.id());
+            BitSet claimed = answers.role(node) == NodeReport.Role.UNKNOWN ? use.reached() : use.read();
             if (!access.permits(certificate)) {
-                KeyUse use = answers.keyUse(node, rollout.id());
-                claims.computeIfAbsent(certificate, any -> new BitSet())
-                        .or(answers.role(node) == NodeReport.Role.UNKNOWN ? use.reached() : use.read());
+                claims.computeIfAbsent(certificate, any -> new BitSet()).or(claimed);
+            } else if (!access.hasKeys(answers.keyPrefixes(node))) {
+                readWithoutKey.or(claimed);
             }
         });
     }
 
-    /** Names the keys that only nodes without READ read, and the grant that these need; empty if there are no such keys. */
-    Optional<String> missingGrant(RolloutAccess access) {
+    /** Names the keys whose readers are all left out, and what these need; empty if there are no such keys. */
+    Optional<String> leftOut(RolloutAccess access) {
+        return missingGrant(access).or(() -> missingKey(access));
+    }
+
+    private Optional<String> missingKey(RolloutAccess access) {
+        BitSet claimed = unread();
+        claimed.and(readWithoutKey);
+        return claimed.isEmpty()
+                ? Optional.empty()
+                : Optional.of("only nodes without " + access.key() + " read " + keys.describe(claimed)
+                        + "; start them with unseal(...)");
+    }
+
+    private Optional<String> missingGrant(RolloutAccess access) {
         BitSet unread = unread();
         List<String> certificates = claims.entrySet().stream()
                 .filter(claim -> claim.getValue().intersects(unread))

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The answers to one round of questions. Immutable.
@@ -45,7 +46,7 @@ record Reports(Map<PeerId, NodeReport> byNode, Map<PeerId, String> certificates,
                 .thenApply(outdated -> new Reports(byNode, certificates, outdated));
     }
 
-    /** Returns these without the reports of nodes that may not take part. Their certificates stay. */
+    /** Returns these without the reports of nodes that lack READ. Their certificates stay. */
     Reports permittedBy(RolloutAccess access) {
         if (!access.isEnforced()) {
             return this;
@@ -55,7 +56,24 @@ record Reports(Map<PeerId, NodeReport> byNode, Map<PeerId, String> certificates,
         return new Reports(permitted, certificates, outdated);
     }
 
-    /** Whether {@link #permittedBy} dropped its report. */
+    /** Returns these without the reports of nodes that lack a key. Those are no evidence, but still say who votes or can. */
+    Reports withKeysFor(RolloutAccess access) {
+        if (!access.needsKey()) {
+            return this;
+        }
+        Map<PeerId, NodeReport> withKeys = new HashMap<>(byNode);
+        withKeys.values().removeIf(report -> !access.hasKeys(report.keyPrefixes()));
+        return new Reports(withKeys, certificates, outdated);
+    }
+
+    /** Null if that node has not answered. */
+    @Nullable
+    List<String> keyPrefixes(PeerId node) {
+        NodeReport report = byNode.get(node);
+        return report == null ? null : report.keyPrefixes();
+    }
+
+    /** Whether {@link #permittedBy} or {@link #withKeysFor} dropped its report. */
     boolean isLeftOut(PeerId node) {
         return certificates.containsKey(node) && !hasAnswered(node);
     }

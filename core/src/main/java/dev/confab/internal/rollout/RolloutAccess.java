@@ -5,14 +5,20 @@ import dev.confab.access.Right;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.access.Grants;
+import dev.confab.internal.state.seal.Prefixes;
+import dev.confab.internal.state.seal.Seal;
 import dev.confab.internal.text.Escapes;
 import dev.confab.rollout.Audience;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Which certificates may take part in one rollout: while grants are enforced, those with READ on one of its namespaces. Immutable. */
+/**
+ * Which nodes may take part in one rollout. While grants are enforced, their certificate needs READ on one of its namespaces; and they need
+ * a key for each of its namespaces that is sealed. Immutable.
+ */
 final class RolloutAccess {
 
     static final RolloutAccess OFF = new RolloutAccess(State.EMPTY, List.of(), certificate -> Caller.ANONYMOUS);
@@ -20,6 +26,8 @@ final class RolloutAccess {
     private final Grants grants;
     private final AccessMode mode;
     private final List<String> namespaces;
+    private final List<String> sealedNamespaces;
+    private final List<String> sealedPrefixes;
     private final Function<String, Caller> callers;
 
     /** The function says who has the certificate of a name. */
@@ -27,6 +35,13 @@ final class RolloutAccess {
         this.grants = Grants.of(state);
         this.mode = namespaces.isEmpty() ? AccessMode.OFF : grants.mode(); // a preview may change nothing
         this.namespaces = List.copyOf(namespaces);
+        this.sealedNamespaces =
+                namespaces.stream().filter(state.seals()::covers).toList();
+        this.sealedPrefixes = namespaces.stream()
+                .flatMap(name -> Stream.ofNullable(state.seals().of(name)))
+                .map(Seal::prefix)
+                .distinct()
+                .toList();
         this.callers = callers;
     }
 
@@ -46,6 +61,35 @@ final class RolloutAccess {
         }
         Caller caller = callers.apply(certificate);
         return namespaces.stream().noneMatch(namespace -> grants.allows(caller, namespace, Right.READ));
+    }
+
+    boolean needsKey() {
+        return !sealedNamespaces.isEmpty();
+    }
+
+    /**
+     * Whether a node with keys for those prefixes takes part. Null stands for a node that has not named them yet. Any key will do: a
+     * reader that lacks the present one must abort the rollout, or the promotion would give it a value that it cannot read.
+     */
+    boolean hasKeys(@Nullable List<String> prefixes) {
+        return sealedNamespaces.stream()
+                .allMatch(name ->
+                        prefixes != null && prefixes.stream().anyMatch(prefix -> Prefixes.covers(prefix, name)));
+    }
+
+    /** For instance {@code the key for prod/acme}. */
+    String key() {
+        return (sealedPrefixes.size() == 1 ? "the key for " : "the keys for ") + Wording.list(sealedPrefixes);
+    }
+
+    String leftOutForKey(long nodes) {
+        return Wording.nodes(nodes) + (nodes == 1 ? " is" : " are") + " left out for lack of " + key();
+    }
+
+    /** Says that the whole audience is left out, so many of it for lack of a key. */
+    String nobodyHasKey(Audience audience, long nodes) {
+        return "no node can try it: " + leftOutForKey(nodes) + "; start "
+                + (audience.isForRequests() ? "a node" : "one of the " + audience) + " with unseal(...)";
     }
 
     /** For instance {@code READ on prod/acme}. */

@@ -109,7 +109,7 @@ final class RolloutJudge {
 
     Optional<Command> decide(Reports answers, VoterRisk voters) {
         Reports reports = answers.permittedBy(access);
-        readers.learn(round.nodes().values(), reports);
+        readers.learn(round.nodes().values(), reports.withKeysFor(access));
         readers.learnOfLeftOut(answers, access);
         fleet.onReports(reports, readers);
         Optional<String> fault = fault(reports);
@@ -175,24 +175,36 @@ final class RolloutJudge {
         String why = fleet.living().findAny().isPresent()
                 ? "none of the " + audience + " can take it: the leader and a majority of the voters never do"
                 : "there are no " + audience;
-        return pauseAfter(PATIENCE_NANOS, withMissingGrant(why));
+        return pauseAfter(PATIENCE_NANOS, withLeftOut(why));
     }
 
     private Optional<Command> conclude(Reports reports) {
         if (!isObserved()) {
             return Optional.empty();
         }
-        StepEvidence evidence = new StepEvidence(rollout, fleet, readers, reports);
-        Optional<String> gap = evidence.gap(keys, sinceNanos).or(() -> readers.missingGrant(access));
+        StepEvidence evidence = new StepEvidence(rollout, fleet, readers, reports.withKeysFor(access));
+        Optional<String> gap = evidence.gap(keys, sinceNanos).or(() -> readers.leftOut(access));
         return gap.isPresent()
-                ? pauseAfter(evidenceNanosMax(), withMissingGrant("too little evidence: " + gap.get()))
-                : control(RolloutAction.ADVANCE, evidence.note(keys));
+                ? pauseAfter(evidenceNanosMax(), withLeftOut("too little evidence: " + gap.get()))
+                : control(RolloutAction.ADVANCE, withMissingKey(evidence.note(keys)));
+    }
+
+    /** Adds to the reason for a pause what the nodes lack that were left out. */
+    private String withLeftOut(String why) {
+        return fleet.withoutKey() > 0 && fleet.living().findAny().isEmpty()
+                ? access.nobodyHasKey(rollout.plan().audience(), fleet.withoutKey())
+                : withMissingKey(withMissingGrant(why));
+    }
+
+    private String withMissingKey(String note) {
+        return fleet.withoutKey() == 0 ? note : note + "; " + access.leftOutForKey(fleet.withoutKey());
     }
 
     /** If there is no holder, and nodes were left out, the reason for a pause names the grant that they lack. */
     private String withMissingGrant(String why) {
         List<String> denied = fleet.leftOut()
                 .flatMap(run -> Stream.ofNullable(run.certificate))
+                .filter(certificate -> !access.permits(certificate))
                 .toList();
         if (denied.isEmpty() || !fleet.holders().isEmpty()) {
             return why;

@@ -3,6 +3,8 @@ package dev.confab.internal.rollout;
 import dev.confab.history.Comparison;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.history.SealedComparisons;
+import dev.confab.internal.replica.ReadableState;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.State;
@@ -28,12 +30,14 @@ public final class RolloutStatuses {
     private static final String NOT_HERE = "this node does not have it: ";
 
     private final Replica replica;
+    private final ReadableState opened;
     private final Gossip gossip;
     private final CandidateTrials trials;
     private final OwnRollouts own;
 
-    RolloutStatuses(Replica replica, Gossip gossip, CandidateTrials trials, OwnRollouts own) {
+    RolloutStatuses(Replica replica, ReadableState opened, Gossip gossip, CandidateTrials trials, OwnRollouts own) {
         this.replica = replica;
+        this.opened = opened;
         this.gossip = gossip;
         this.trials = trials;
         this.own = own;
@@ -97,12 +101,14 @@ public final class RolloutStatuses {
         if (!rollout.progress().phase().isOpen()) {
             return new KnownRollout(rollout, changes, List.of(), others, false, "");
         }
-        rollout.namespaces().forEach(name -> changes.put(name, changes(state, name, rollout.id())));
+        State values = withPlaintext(state, rollout.id());
+        rollout.namespaces().forEach(name -> changes.put(name, changes(values, name, rollout.id())));
         RolloutAccess access = own.access(state, rollout);
         gossip.applications().stream()
                 .map(MemberView::member)
                 .filter(node -> !NodeAudience.includes(rollout, node))
                 .forEach(node -> others.put(node.id().name(), NodeAudience.whyNot(rollout, node, access)));
+        own.missingKey(state, rollout).ifPresent(why -> others.put(own.node().name(), why));
         if (access.isEnforced()) {
             own.missingGrant(state, rollout)
                     .ifPresent(why -> others.put(own.node().name(), why));
@@ -121,6 +127,12 @@ public final class RolloutStatuses {
                 localState(state, rollout));
     }
 
+    /** A status is also made on the node loop, so it decrypts nothing itself. The opened state may not have that rollout yet. */
+    private State withPlaintext(State stored, String id) {
+        State shown = opened.state().stable();
+        return !stored.seals().isEmpty() && Rollouts.findOpen(shown, id).isPresent() ? shown : stored;
+    }
+
     private static Comparison changes(State state, String namespace, String id) {
         Map<String, String> before = new HashMap<>();
         Map<String, String> after = new HashMap<>();
@@ -128,12 +140,17 @@ public final class RolloutStatuses {
             state.namespace(namespace).get(key).ifPresent(stable -> before.put(key, stable.value()));
             Optional.ofNullable(candidate).ifPresent(value -> after.put(key, value));
         });
-        return Comparison.of(namespace + "@" + state.revision(), before, namespace + " (rollout " + id + ")", after);
+        Comparison changes =
+                Comparison.of(namespace + "@" + state.revision(), before, namespace + " (rollout " + id + ")", after);
+        return SealedComparisons.marked(changes, state.seals().covers(namespace));
     }
 
     private String localState(State state, RolloutRecord rollout) {
-        return own.missingGrant(state, rollout)
-                .map(why -> own.isPermitted(state, rollout) ? trialState(rollout) + "; " + why : NOT_HERE + why)
+        return own.missingKey(state, rollout)
+                .map(why -> NOT_HERE + why)
+                .or(() -> own.missingGrant(state, rollout)
+                        .map(why ->
+                                own.isPermitted(state, rollout) ? trialState(rollout) + "; " + why : NOT_HERE + why))
                 .orElseGet(() -> trialState(rollout));
     }
 

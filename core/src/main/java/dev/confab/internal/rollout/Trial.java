@@ -82,6 +82,12 @@ final class Trial {
         enter(Phase.TAKEN, nowNanos);
     }
 
+    /** Ends the trial before the candidates are shown. */
+    void refuse(String why, long nowNanos) {
+        fail(why);
+        enter(Phase.GIVEN_UP, nowNanos);
+    }
+
     /** The first fault stays. It goes into logs and commits, so it is cut to one line. */
     void fail(String why) {
         fault.compareAndSet(

@@ -10,6 +10,7 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.replica.Layers;
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
@@ -415,7 +416,8 @@ final class CandidateTrialsTest {
                 new OwnRollouts(
                         new Member(SteppedNode.NAME, new Address("n", 1), 1),
                         () -> "orders",
-                        name -> Caller.ofCertificate(name, false)),
+                        name -> Caller.ofCertificate(name, false),
+                        Keyring.EMPTY),
                 new CandidateTrials.Host(node.overlay, revision -> hasTold, () -> isStarted, disk),
                 new TrialsFile(directory),
                 checks);

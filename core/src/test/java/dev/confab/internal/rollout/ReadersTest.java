@@ -11,6 +11,7 @@ import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +121,7 @@ final class ReadersTest {
                         true,
                         NodeReport.Role.UNKNOWN,
                         false,
+                        List.of(),
                         Map.of("r2", new NodeReport.Finding(LISTENS, 5, 0, "", ""))));
     }
 

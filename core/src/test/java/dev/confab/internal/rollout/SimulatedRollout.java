@@ -53,6 +53,7 @@ final class SimulatedRollout {
     final Set<PeerId> silent = new HashSet<>();
     final Set<PeerId> withDisk = new HashSet<>();
     final Set<PeerId> withCheck = new HashSet<>();
+    final Set<PeerId> withKey = new HashSet<>();
     final Set<PeerId> outdated = new HashSet<>();
     final Set<PeerId> ofRelease020 = new HashSet<>();
     final Set<PeerId> inOtherRollouts = new HashSet<>();
@@ -239,10 +240,11 @@ final class SimulatedRollout {
                 withDisk.contains(node),
                 NodeReport.Role.FOLLOWER,
                 withCheck.contains(node),
+                withKey.contains(node) ? List.of("app") : List.of(),
                 Map.of(id, findings.apply(node, well)));
         if (ofRelease020.contains(node)) {
             Map<String, NodeReport.Finding> started = id.equals(NodeReport.PREVIEW) ? Map.of() : report.byRollout();
-            return new NodeReport(report.start(), report.canVote(), NodeReport.Role.UNKNOWN, false, started);
+            return new NodeReport(report.start(), report.canVote(), NodeReport.Role.UNKNOWN, false, List.of(), started);
         }
         return NodeReport.decode(report.encode());
     }
