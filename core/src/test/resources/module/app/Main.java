@@ -5,6 +5,7 @@ import dev.confab.ConfabOptions;
 import dev.confab.ConfigMap;
 import dev.confab.format.ConfigFormat;
 import dev.confab.gossip.transport.Tls;
+import dev.confab.sealing.SealKey;
 import dev.confab.settings.Default;
 import java.io.InputStream;
 import java.net.ServerSocket;
@@ -54,6 +55,12 @@ public class Main {
         try {
             Confab.start(ConfabOptions.builder().tls(tls).tokens("issuer", "app", Path.of(arguments[4])).build()).close();
             System.out.println("keys");
+        } catch (IllegalStateException e) {
+            System.out.println(e.getMessage());
+        }
+        try {
+            SealKey key = SealKey.pem(Path.of(arguments[5]));
+            System.out.println(key.open("app", "a", key.publicKey().seal("app", "a", "opened")));
         } catch (IllegalStateException e) {
             System.out.println(e.getMessage());
         }

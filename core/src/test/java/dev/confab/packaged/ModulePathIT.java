@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.architecture.Layers;
 import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestIssuer;
+import dev.confab.testing.TestSealKey;
 import java.io.File;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
@@ -38,6 +39,7 @@ final class ModulePathIT {
                 .isZero();
         Path yaml = jarOf(org.snakeyaml.engine.v2.api.Load.class);
         Path nimbus = jarOf(com.nimbusds.jose.JWSObject.class);
+        Path bouncyCastle = jarOf(org.bouncycastle.crypto.hpke.HPKE.class);
         String[] main = {
             modules,
             "-m",
@@ -46,16 +48,23 @@ final class ModulePathIT {
             TestAuthority.certificate("voter").toString(),
             TestAuthority.key("voter").toString(),
             TestAuthority.authority().toString(),
-            Path.of(new TestIssuer(temporary).options().keys()).toString()
+            Path.of(new TestIssuer(temporary).options().keys()).toString(),
+            TestSealKey.generate().writePrivate(temporary.resolve("seal.key")).toString()
         };
 
         ChildJvm.Ended alone = ChildJvm.sameJdk().run("-p", main);
-        ChildJvm.Ended restarted = ChildJvm.sameJdk().with(yaml).with(nimbus).run("-p", main);
+        ChildJvm.Ended restarted =
+                ChildJvm.sameJdk().with(yaml).with(nimbus).with(bouncyCastle).run("-p", main);
 
         assertThat(alone.err() + restarted.err()).isEmpty();
         assertThat(alone.out().lines().toList()).startsWith("Pool[size=4]", "twice 8", "page");
-        assertThat(alone.out()).contains("requires org.snakeyaml.engine", "requires com.nimbusds.jose.jwt");
-        assertThat(restarted.out().lines()).containsExactly("Pool[size=4]", "twice 8", "page", "{a=1}", "keys");
+        assertThat(alone.out())
+                .contains(
+                        "requires org.snakeyaml.engine",
+                        "requires com.nimbusds.jose.jwt",
+                        "requires org.bouncycastle.provider");
+        assertThat(restarted.out().lines())
+                .containsExactly("Pool[size=4]", "twice 8", "page", "{a=1}", "keys", "opened");
     }
 
     private static Path jarOf(Class<?> type) throws URISyntaxException {
