@@ -1,6 +1,7 @@
 package dev.confab;
 
 import dev.confab.internal.node.Node;
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.source.PublicationTarget;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.State;
@@ -31,6 +32,11 @@ record SourceTarget(Node self, Duration deadline) implements PublicationTarget {
     @Override
     public State state() {
         return self.replica().state();
+    }
+
+    @Override
+    public Keyring keyring() {
+        return self.reads().keyring();
     }
 
     @Override

@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>What somebody changes by hand stays until the file changes, or {@link #publishNow}. What a change of the files does not
  * touch is not written.
+ *
+ * <p>Under a {@linkplain dev.confab.Sealing sealed prefix} it encrypts nothing, because others could test guesses against the checksum: all values
+ * of a file must be encrypted to the present key already, by {@code confab seal}. Otherwise it sends nothing, and names the file and the key in
+ * its status. It does so at once after a rotation, while the old key is still at hand, and never undoes {@code reseal()}.
  */
 public final class FileSource implements AutoCloseable {
 

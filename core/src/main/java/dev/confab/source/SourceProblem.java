@@ -17,7 +17,7 @@ public record SourceProblem(String source, Kind kind, String message) {
         EMPTY,
         /** A file cannot be taken as it is: bad syntax, too large, two files for one namespace. Mend the file. */
         MALFORMED,
-        /** The cluster does not take it: a limit, a check. Mend the file. */
+        /** The cluster does not take it: a limit, a check, a value that is not sealed to the present key. Mend the file. */
         REFUSED,
         /** No answer of a leader; tried again by itself. */
         NO_QUORUM,

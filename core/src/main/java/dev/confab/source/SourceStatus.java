@@ -10,7 +10,7 @@ import java.util.SortedMap;
  * @param files the files that have come to rest on this node, by name, with their SHA-256 in hexadecimal digits
  * @param isPublished whether what this node's files hold is what was published last, by whatever node
  * @param revision the commit that published last from this source, by whatever node; 0 where none did
- * @param problem what keeps this node from publishing; absent also where all is published
+ * @param problem what keeps this node from publishing; if all is published, only that a file for a sealed prefix must be encrypted again
  */
 public record SourceStatus(
         String source,

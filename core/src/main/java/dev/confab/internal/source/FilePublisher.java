@@ -2,6 +2,7 @@ package dev.confab.internal.source;
 
 import dev.confab.access.PermissionDeniedException;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.seal.Seals;
 import dev.confab.internal.text.Log;
 import dev.confab.model.ClosedException;
 import dev.confab.model.IndeterminateWriteException;
@@ -65,6 +66,12 @@ public final class FilePublisher {
 
     /** What this node had when it last agreed with the cluster, or saw that it is behind. */
     private @Nullable String concluded;
+
+    /** The sealed prefixes by which the files were last checked. */
+    private Seals seals = Seals.NONE;
+
+    /** Why a file that is published already would be held back at its next change, as after a rotation. */
+    private @Nullable String sealingProblem;
 
     private Set<String> followed = Set.of();
     private @Nullable Publication underWay;
@@ -200,6 +207,9 @@ public final class FilePublisher {
         if (files == null || failing != null || fileDebouncer.isPending() || underWay != null || !target.isReady()) {
             return;
         }
+        Seals present = target.state().seals();
+        isOpen |= !present.equals(seals);
+        seals = present;
         if (!isOpen) {
             compare(nowNanos);
         } else if (notBeforeNanos == null || nowNanos - notBeforeNanos >= 0) {
@@ -210,11 +220,13 @@ public final class FilePublisher {
     private void decide(SortedMap<String, String> files, long nowNanos) throws SourceException {
         id = null;
         requireAny(files);
-        PublicationPlan plan = PublicationPlan.of(options, files);
+        PublicationPlan plan = PublicationPlan.of(options, files, new SealedFiles(seals, target.keyring()));
         id = plan.id();
         PublicationRecord publicationRecord =
                 PublicationRecord.of(target.state().namespace(SystemNamespaces.source(options.name())));
-        if (!isForced && publicationRecord.verdict(id, concluded, target.node()) != PublicationRecord.Verdict.IS_NEWS) {
+        PublicationRecord.Verdict verdict = publicationRecord.verdict(id, concluded, target.node());
+        sealingProblem = verdict == PublicationRecord.Verdict.WAS_REPLACED ? null : plan.sealingProblem(disk);
+        if (!isForced && verdict != PublicationRecord.Verdict.IS_NEWS) {
             conclude(id, files.keySet());
             compare(nowNanos);
             return;
@@ -315,7 +327,15 @@ public final class FilePublisher {
         isAsked = false;
         conflicts = 0;
         backoffNanos = BACKOFF_LEAST_NANOS;
-        reports.clear();
+        reportPublished();
+    }
+
+    private void reportPublished() {
+        if (sealingProblem == null) {
+            reports.clear();
+        } else {
+            reports.report(Kind.REFUSED, sealingProblem);
+        }
     }
 
     private void onFailure(@Nullable Throwable failure, long nowNanos) {
@@ -347,7 +367,7 @@ public final class FilePublisher {
         if (content.equals(id)) {
             differsSinceNanos = null;
             concluded = id;
-            reports.clear();
+            reportPublished();
             return;
         }
         if (differsSinceNanos == null) {

@@ -24,17 +24,20 @@ final class PublicationPlan {
 
     private final SourceOptions options;
     private final SortedMap<String, String> files;
+    private final SealedFiles sealed;
     private final SortedMap<String, FileEntry> entries = new TreeMap<>();
     private final SortedMap<String, String> texts = new TreeMap<>();
 
-    private PublicationPlan(SourceOptions options, SortedMap<String, String> files) {
+    private PublicationPlan(SourceOptions options, SortedMap<String, String> files, SealedFiles sealed) {
+        this.sealed = sealed;
         this.options = options;
         this.files = files;
     }
 
     /** @param files checksums by name */
-    static PublicationPlan of(SourceOptions options, SortedMap<String, String> files) throws SourceException {
-        PublicationPlan plan = new PublicationPlan(options, files);
+    static PublicationPlan of(SourceOptions options, SortedMap<String, String> files, SealedFiles sealed)
+            throws SourceException {
+        PublicationPlan plan = new PublicationPlan(options, files, sealed);
         Map<String, String> owners = new HashMap<>();
         for (Map.Entry<String, String> file : files.entrySet()) {
             FileEntry entry = plan.entry(file.getKey(), file.getValue());
@@ -99,6 +102,31 @@ final class PublicationPlan {
                 new Command.Assign(conditions, assignments)));
     }
 
+    /** Returns why a file for a sealed prefix could not be published now, also if it was before; null if all could. */
+    @Nullable
+    String sealingProblem(WatchedFiles disk) {
+        try {
+            for (Map.Entry<String, FileEntry> file : entries.entrySet()) {
+                if (sealed.isSecret(file.getValue().namespace())) {
+                    values(file.getKey(), file.getValue(), disk);
+                }
+            }
+            return null;
+        } catch (SourceException e) {
+            return e.kind() == SourceProblem.Kind.REFUSED ? e.getMessage() : null;
+        }
+    }
+
+    private Optional<Map<String, String>> values(String name, FileEntry entry, WatchedFiles disk)
+            throws SourceException {
+        boolean isSecret = sealed.isSecret(entry.namespace());
+        Optional<Map<String, String>> values = disk.values(name, entry.checksum(), entry.profiles(), isSecret);
+        if (isSecret && values.isPresent()) {
+            sealed.requireSealed(name, entry.namespace(), values.get());
+        }
+        return values;
+    }
+
     private FileEntry entry(String file, String checksum) throws SourceException {
         SourceOptions.Content content = options.content();
         try {
@@ -113,7 +141,7 @@ final class PublicationPlan {
 
     private Optional<Assignment> assignment(String name, FileEntry entry, Namespace present, WatchedFiles disk)
             throws SourceException {
-        Optional<Map<String, String>> values = disk.values(name, entry.checksum(), entry.profiles());
+        Optional<Map<String, String>> values = values(name, entry, disk);
         if (values.isEmpty()) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package dev.confab.internal.source;
 
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.State;
 import dev.confab.model.Outcome;
@@ -21,6 +22,11 @@ public interface PublicationTarget {
 
     /** What this node has at present. */
     State state();
+
+    /** The private keys of the node. */
+    default Keyring keyring() {
+        return Keyring.EMPTY;
+    }
 
     /**
      * Writes it. Does not block; the future completes on any thread, once {@link #state} shows what was decided.

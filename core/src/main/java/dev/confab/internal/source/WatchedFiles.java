@@ -67,8 +67,9 @@ final class WatchedFiles {
         return checksums;
     }
 
-    /** What a file says, if it is still the one of that checksum. */
-    Optional<Map<String, String>> values(String name, String checksum, List<String> profiles) throws SourceException {
+    /** What a file says, if it is still the one of that checksum. If it is secret, no message quotes it. */
+    Optional<Map<String, String>> values(String name, String checksum, List<String> profiles, boolean isSecret)
+            throws SourceException {
         try {
             byte[] bytes = bytes(name);
             return Checksum.of(bytes).equals(checksum)
@@ -79,7 +80,9 @@ final class WatchedFiles {
             return Optional.empty();
         } catch (IOException e) {
             throw unreadable(e);
-        } catch (ConfigFormatException | IllegalStateException e) {
+        } catch (ConfigFormatException e) {
+            throw new SourceException(SourceProblem.Kind.MALFORMED, isSecret ? SealedFiles.masked(e) : e.getMessage());
+        } catch (IllegalStateException e) {
             throw new SourceException(SourceProblem.Kind.MALFORMED, e.getMessage());
         }
     }

@@ -1,6 +1,7 @@
 package dev.confab.internal.source;
 
 import dev.confab.gossip.wire.Epoch;
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Applied;
 import dev.confab.internal.state.BatchItem;
 import dev.confab.internal.state.Cause;
@@ -9,11 +10,14 @@ import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.Limits;
 import dev.confab.internal.state.Request;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.StateMachine;
+import dev.confab.internal.state.seal.Seals;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
 import dev.confab.model.RequestId;
+import dev.confab.sealing.PublicSealKey;
 import dev.confab.source.FileSourceOptions;
 import dev.confab.source.SourceProblem;
 import java.io.IOException;
@@ -87,6 +91,14 @@ final class Village {
         send("ann", "", Command.Assign.of(namespace, ImportMode.MERGE, java.util.Map.of(key, value)));
     }
 
+    void upgradeRules() {
+        send("ann", "", new Command.UpgradeRules(Rules.SEALING));
+    }
+
+    void seal(String prefix, PublicSealKey key) {
+        send("ann", "", Seals.seal(prefix, key.toRaw()));
+    }
+
     /** Lets that time pass, with a look of all nodes every 100 ms. */
     void pass(Duration time) {
         long untilNanos = nowNanos + time.toNanos();
@@ -130,6 +142,7 @@ final class Village {
         FileSourceOptions options;
         FilePublisher filePublisher;
         boolean isReady = true;
+        Keyring keyring = Keyring.EMPTY;
 
         private Node(String name, Path directory) {
             this.name = name;
@@ -164,6 +177,11 @@ final class Village {
         @Override
         public boolean isReady() {
             return isReady;
+        }
+
+        @Override
+        public Keyring keyring() {
+            return keyring;
         }
 
         @Override

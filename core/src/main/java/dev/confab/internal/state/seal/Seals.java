@@ -73,4 +73,14 @@ public final class Seals {
     public boolean isCiphertext(String namespace, String value) {
         return !byPrefix.isEmpty() && SealedText.isSealed(value) && covers(namespace);
     }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other || (other instanceof Seals that && byPrefix.equals(that.byPrefix));
+    }
+
+    @Override
+    public int hashCode() {
+        return byPrefix.hashCode();
+    }
 }

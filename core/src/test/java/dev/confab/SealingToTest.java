@@ -1,0 +1,138 @@
+package dev.confab;
+
+import static dev.confab.testing.TestCluster.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.confab.access.PermissionDeniedException;
+import dev.confab.access.Right;
+import dev.confab.model.ImportMode;
+import dev.confab.model.Outcome;
+import dev.confab.sealing.PublicSealKey;
+import dev.confab.sealing.SealReport;
+import dev.confab.source.FileSource;
+import dev.confab.source.FileSourceOptions;
+import dev.confab.testing.TestAuthority;
+import dev.confab.testing.TestCluster;
+import dev.confab.testing.TestSealKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Sealing a prefix and rotating its key, as an operator does it. */
+final class SealingToTest {
+
+    private static final String ACME = "prod/acme";
+    private static final String ORDERS = ACME + "/orders";
+    private static final TestSealKey PAIR = TestSealKey.generate();
+    private static final PublicSealKey KEY = PAIR.publicKey();
+    private static final PublicSealKey NEXT = TestSealKey.generate().publicKey();
+
+    @TempDir
+    private Path home;
+
+    @Test
+    void shouldCountWhatIsLeftToReseal() {
+        try (Confab confab = Confab.startInMemory()) {
+            confab.map(ORDERS).put("old", "plain").join();
+            confab.map(ACME + "2").put("open", "plain").join();
+
+            SealReport first = confab.sealing(ACME).to(KEY).join();
+            confab.map(ORDERS).put("old", KEY.seal(ORDERS, "old", "plain")).join();
+            SealReport again = confab.sealing(ACME).to(KEY).join();
+            SealReport rotated = confab.sealing(ACME).to(NEXT).join();
+
+            assertThat(first.outcome()).isInstanceOf(Outcome.Committed.class);
+            assertThat(first.plaintextValues()).isEqualTo(1);
+            assertThat(first.silentNodes()).isEmpty();
+            assertThat(again.outcome()).isInstanceOf(Outcome.Unchanged.class);
+            assertThat(again.needsReseal()).isFalse();
+            assertThat(rotated.valuesOnOtherKeys()).isEqualTo(1);
+            assertThat(rotated.needsReseal()).isTrue();
+        }
+    }
+
+    @Test
+    void shouldSayWhyAPrefixCannotBeSealed() {
+        try (Confab confab = Confab.startInMemory()) {
+            confab.sealing(ACME).to(KEY).join();
+            confab.map("test/app").put("key", "plain", Duration.ofHours(1)).join();
+
+            assertThatThrownBy(() -> confab.sealing(ORDERS).to(KEY).join())
+                    .hasCauseInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining(ORDERS + " was not sealed")
+                    .hasMessageContaining("below prod/acme; prefixes do not nest");
+            assertThatThrownBy(() -> confab.sealing("test").to(KEY).join())
+                    .hasCauseInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining("temporary values");
+        }
+    }
+
+    @Test
+    @Tag("cluster")
+    void shouldBringSealsBackFromABackup() {
+        Path backup = home.resolve("backup");
+        try (TestCluster old = TestCluster.of(home.resolve("old"), 1).startAll()) {
+            old.node(0).sealing(ACME).to(KEY).join();
+            old.node(0).backup(backup);
+        }
+        try (TestCluster fresh = TestCluster.of(home.resolve("fresh"), 1)) {
+            Confab.restore(fresh.options(0), backup);
+
+            assertThat(fresh.start(0).awaitReady(PATIENCE).sealedPrefixes()).isEqualTo(Map.of(ACME, KEY));
+        }
+    }
+
+    @Test
+    @Tag("cluster")
+    void shouldNeedAdminWithTlsThoughGrantsAreNotEnforced() {
+        try (TestCluster cluster = TestCluster.of(home, 1).believingOnlyVoters().startAll()) {
+            Confab tenant = cluster.join("tenant", "orders.acme.example");
+            assertThatThrownBy(() -> tenant.sealing(ACME).to(KEY).join())
+                    .hasCauseInstanceOf(PermissionDeniedException.class);
+
+            cluster.node(0)
+                    .access()
+                    .grant("cert:orders.acme.example", ACME, Right.ADMIN)
+                    .join();
+
+            assertThat(tenant.sealing(ACME).to(KEY).join().olderNodes()).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("cluster")
+    void shouldAskForTheVotersCertificatesIfNobodyCouldBeAdmin() {
+        try (TestCluster cluster = TestCluster.of(home, 1)
+                .tuned(options -> options.tls(TestAuthority.tls(TestAuthority.VOTER)))
+                .startAll()) {
+            assertThatThrownBy(() -> cluster.node(0).sealing(ACME).to(KEY).join())
+                    .hasMessageContaining("start all nodes with Tls.voters(...)");
+        }
+    }
+
+    @Test
+    @Tag("cluster")
+    void shouldLetASourcePublishOnceThePrefixIsSealed() throws IOException {
+        Path file = Files.writeString(home.resolve("orders.yaml"), "url: '" + KEY.seal(ORDERS, "url", "s3cret") + "'");
+        try (TestCluster cluster = TestCluster.of(home, 1)
+                .tuned(options -> options.unseal(ACME, PAIR.key()))
+                .startAll()) {
+            Confab confab = cluster.node(0);
+            FileSource source = confab.publishFrom(
+                    FileSourceOptions.file(file, ORDERS, ImportMode.REPLACE).build());
+            assertThat(source.publishNow().join().problem())
+                    .hasValueSatisfying(problem -> assertThat(problem.message()).contains("not sealed yet"));
+
+            confab.sealing(ACME).to(KEY).join();
+
+            await().atMost(PATIENCE).until(() -> source.status().isPublished());
+        }
+    }
+}
