@@ -233,7 +233,8 @@ public final class ConfigMap extends ConfigView {
     /** Writes those values into this namespace as one commit; see {@link #importFile}. To replace all by none empties it. */
     public CompletableFuture<ImportResult> importValues(Map<String, String> values, ImportMode mode) {
         NamespaceImport imported = new NamespaceImport(node, name, mode, values);
-        return node.calls().answer(() -> imported.write(context), outcome -> ImportResult.of(replica, outcome));
+        return node.calls()
+                .answer(() -> imported.write(context), outcome -> ImportResult.of(replica, outcome, imported.values()));
     }
 
     /**
@@ -248,13 +249,20 @@ public final class ConfigMap extends ConfigView {
 
     /** What an import of that file would change if it were committed now. Writes nothing. */
     public Difference previewImport(Path file, ImportMode mode, String... profiles) {
-        return Difference.between(stable().toMap(), read(file, mode, FormatLimits.DEFAULTS, profiles), mode);
+        if (bound != null) {
+            requireYoungerThan(bound);
+        }
+        return new NamespaceImport(node, name, mode, read(file, mode, FormatLimits.DEFAULTS, profiles))
+                .preview(node.reads().stableState());
     }
 
-    private static Map<String, String> read(Path file, ImportMode mode, FormatLimits limits, String... profiles) {
-        return mode == ImportMode.REPLACE
-                ? ConfigFile.readNonEmpty(file, limits, profiles)
-                : ConfigFile.read(file, ConfigFormat.of(file), limits, profiles);
+    private Map<String, String> read(Path file, ImportMode mode, FormatLimits limits, String... profiles) {
+        return NamespaceImport.read(
+                node,
+                name,
+                () -> mode == ImportMode.REPLACE
+                        ? ConfigFile.readNonEmpty(file, limits, profiles)
+                        : ConfigFile.read(file, ConfigFormat.of(file), limits, profiles));
     }
 
     /** What {@link #importValues} would do, by what this node has now, its rules included. Asks nobody and writes nothing. */

@@ -4,13 +4,16 @@ import dev.confab.internal.state.KeyGroups;
 import dev.confab.model.ImportMode;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 
 /**
- * What a change does to the keys of a namespace, sorted by key. Immutable.
+ * What a change does to the keys of a namespace, sorted by key. The values are those that were imported, so under a sealed prefix
+ * they are secrets; {@link #toString} shows none. Immutable.
  *
  * @param added keys that did not exist, with their new values
  * @param changed keys whose value is another one, with their new values
@@ -28,23 +31,24 @@ public record Difference(
     /** Nothing changes. */
     static final Difference NONE = new Difference(new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
 
-    static Difference between(Map<String, String> before, Map<String, String> imported, ImportMode mode) {
+    /** @param isStored whether an import of that key and value leaves the key as it is */
+    static Difference between(
+            Set<String> before, Map<String, String> imported, ImportMode mode, BiPredicate<String, String> isStored) {
         SortedMap<String, String> added = new TreeMap<>();
         SortedMap<String, String> changed = new TreeMap<>();
         imported.forEach((key, value) -> {
-            String old = before.get(key);
-            if (old == null) {
+            if (!before.contains(key)) {
                 added.put(key, value);
-            } else if (!old.equals(value)) {
+            } else if (!isStored.test(key, value)) {
                 changed.put(key, value);
             }
         });
         SortedSet<String> removed = new TreeSet<>();
         if (mode == ImportMode.REPLACE) {
-            removed.addAll(before.keySet());
+            removed.addAll(before);
             removed.removeAll(imported.keySet());
         } else {
-            removed.addAll(KeyGroups.replaced(imported.keySet(), before.keySet()));
+            removed.addAll(KeyGroups.replaced(imported.keySet(), before));
         }
         return new Difference(added, changed, removed);
     }

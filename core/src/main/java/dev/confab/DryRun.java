@@ -7,7 +7,9 @@ import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.write.Encryption;
 import dev.confab.internal.write.Rehearsal;
+import dev.confab.internal.write.WriteDifferences;
 import dev.confab.model.Outcome;
 import java.util.Collections;
 import java.util.HashMap;
@@ -25,9 +27,9 @@ import java.util.TreeMap;
  * @param outcome what the write's future would complete with; absent where it would fail. The revision of a commit is the next one,
  *     its token {@code Token.NOWHERE}
  * @param failure what that future would fail with: a {@code LimitExceededException}, an {@code InvalidValueException} with all
- *     that is wrong, or a {@code PermissionDeniedException} for this node's certificate. The grants of a token are not checked
+ *     that is wrong, or a {@code PermissionDeniedException} for this node's certificate; or why it cannot be {@linkplain Sealing encrypted}. The grants of a token are not checked
  * @param differences what would change, by namespace; also where it is refused because values break rules. Of what takes effect
- *     later: what it would change now
+ *     later: what it would change now. Under a sealed prefix a key counts as changed if its ciphertext would; see {@link Comparison#isSealed}
  */
 public record DryRun(
         long revision,
@@ -41,7 +43,7 @@ public record DryRun(
         differences = Collections.unmodifiableSortedMap(new TreeMap<>(differences));
     }
 
-    static DryRun of(Rehearsal rehearsal) {
+    static DryRun of(Rehearsal rehearsal, Encryption encryption) {
         DryRunEvaluation dryRunEvaluation = rehearsal.evaluation();
         Optional<Outcome> outcome =
                 rehearsal.failure() == null && dryRunEvaluation.decision() instanceof Decision.Decided decided
@@ -51,7 +53,7 @@ public record DryRun(
                 dryRunEvaluation.before().revision(),
                 outcome,
                 Optional.ofNullable(rehearsal.anyFailure()),
-                differences(dryRunEvaluation));
+                differences(dryRunEvaluation, encryption));
         return ABORTED.attach(dryRun, dryRunEvaluation.abortedRollouts());
     }
 
@@ -75,7 +77,7 @@ public record DryRun(
         return outcome.filter(told -> !(told instanceof Outcome.Conflict)).isPresent();
     }
 
-    private static SortedMap<String, Comparison> differences(DryRunEvaluation dryRunEvaluation) {
+    private static SortedMap<String, Comparison> differences(DryRunEvaluation dryRunEvaluation, Encryption encryption) {
         State before = dryRunEvaluation.before();
         SortedMap<String, Map<String, String>> olds = new TreeMap<>();
         SortedMap<String, Map<String, String>> news = new TreeMap<>();
@@ -92,8 +94,8 @@ public record DryRun(
         SortedMap<String, Comparison> differences = new TreeMap<>();
         olds.forEach((namespace, old) -> differences.put(
                 namespace,
-                Comparison.of(
-                        namespace + "@" + before.revision(), old, namespace + " (dry run)", news.get(namespace))));
+                new WriteDifferences(before, namespace, encryption)
+                        .ofSent(namespace + " (dry run)", old, news.get(namespace))));
         return differences;
     }
 }

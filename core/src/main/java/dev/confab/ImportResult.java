@@ -9,6 +9,7 @@ import dev.confab.internal.state.Tokens;
 import dev.confab.model.Outcome;
 import dev.confab.model.Token;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -25,17 +26,18 @@ import java.util.TreeSet;
  */
 public record ImportResult(Outcome outcome, Optional<Difference> difference, Token token) {
 
-    static ImportResult of(Replica replica, Outcome outcome) {
+    /** @param values as they were given; the commit may have them encrypted */
+    static ImportResult of(Replica replica, Outcome outcome, Map<String, String> values) {
         if (!(outcome instanceof Outcome.Committed committed)) {
             return new ImportResult(outcome, Optional.of(Difference.NONE), Tokens.of(replica.state()));
         }
         Optional<Difference> difference = replica.after(committed.revision() - 1, Long.MAX_VALUE)
                 .flatMap(commits -> commits.stream().findFirst())
-                .map(ImportResult::difference);
+                .map(recent -> difference(recent, values));
         return new ImportResult(outcome, difference, committed.token());
     }
 
-    private static Difference difference(RecentCommit recent) {
+    private static Difference difference(RecentCommit recent, Map<String, String> values) {
         Commit commit = recent.commit();
         List<Change> changes = commit.changes();
         SortedMap<String, String> added = new TreeMap<>();
@@ -49,7 +51,8 @@ public record ImportResult(Outcome outcome, Optional<Difference> difference, Tok
             boolean isNew = recent.replaced(i).isEmpty();
             change.value()
                     .ifPresentOrElse(
-                            value -> (isNew ? added : changed).put(change.key(), value),
+                            value -> (isNew ? added : changed)
+                                    .put(change.key(), values.getOrDefault(change.key(), value)),
                             () -> removed.add(change.key()));
         }
         return new Difference(added, changed, removed);

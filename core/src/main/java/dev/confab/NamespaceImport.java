@@ -1,9 +1,14 @@
 package dev.confab;
 
+import dev.confab.format.ConfigFormatException;
+import dev.confab.internal.format.ConfigFormatExceptionAccess;
+import dev.confab.internal.format.Position;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.State;
+import dev.confab.internal.write.Encryption;
 import dev.confab.internal.write.Requester;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
@@ -20,6 +25,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Values that are written into a namespace together. What a merge removes depends on what is there, so this node reads it first; if the
@@ -33,9 +39,42 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
     /** After so many attempts a merge that removes nothing is written whatever happens meanwhile, or a busy namespace would never take it. */
     static final int CONDITIONAL_LOOKS_MAX = 10;
 
+    private static final Pattern QUOTING_PART = Pattern.compile("(?s)(, found| &).*");
+
     NamespaceImport {
         Objects.requireNonNull(mode, "mode");
         values = Collections.unmodifiableMap(new TreeMap<>(values));
+    }
+
+    /** Reads a file for that namespace; throws as {@link ConfigMap#importFile} does. */
+    static Map<String, String> read(Node node, String namespace, Supplier<Map<String, String>> file) {
+        try {
+            return file.get();
+        } catch (ConfigFormatException e) {
+            throw node.writes().isSecret(namespace) ? withoutQuotes(e) : e;
+        }
+    }
+
+    /** What a parser took for a tag, an anchor or a key may be a secret that lacks its quotes. */
+    private static ConfigFormatException withoutQuotes(ConfigFormatException e) {
+        if (e.line() == 0 || e.reason().startsWith("expected at most")) {
+            return e;
+        }
+        String reason = QUOTING_PART.matcher(e.reason()).replaceFirst("")
+                + ", found what is not shown, as the namespace is sealed; a value may need quotes";
+        return ConfigFormatExceptionAccess.EXCEPTION
+                .get()
+                .create(e.source(), new Position(e.line(), e.column()), reason);
+    }
+
+    /** What it would change in that state. */
+    Difference preview(State state) {
+        Encryption encryption = node.writes().encryption();
+        return Difference.between(
+                state.namespace(namespace).keys(),
+                values,
+                mode,
+                (key, value) -> encryption.isStored(state, namespace, key, value));
     }
 
     /** The command for the namespace as this node sees it now. */
@@ -77,8 +116,11 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
 
     private CompletableFuture<Outcome> write(Requester by, Duration deadline) {
         long deadlineNanos = node.nanoTime() + deadline.toNanos();
-        Supplier<Duration> left = () -> Duration.ofNanos(Math.max(0, deadlineNanos - node.nanoTime()));
-        IntFunction<CompletableFuture<Outcome>> attempt = looks -> node.write(by, command(looks), left.get());
+        Encryption encryption = node.writes().encryption();
+        Supplier<Duration> left =
+                () -> Duration.ofNanos(Math.max(0, deadlineNanos + encryption.spentNanos() - node.nanoTime()));
+        IntFunction<CompletableFuture<Outcome>> attempt =
+                looks -> node.writes().write(by, command(looks), left.get(), encryption);
         return new Attempts(
                         namespace,
                         attempt,

@@ -6,12 +6,14 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.PendingValues;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.Prefixes;
 import dev.confab.internal.state.seal.Seal;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.write.Encryption;
 import dev.confab.internal.write.Requester;
 import dev.confab.internal.write.ResealBatch;
+import dev.confab.model.InvalidValueException;
 import dev.confab.model.NoQuorumException;
 import dev.confab.model.Outcome;
 import dev.confab.sealing.PublicSealKey;
@@ -61,7 +63,7 @@ final class Resealer {
     static CompletableFuture<ResealResult> reseal(WriteContext context, String prefix) {
         return context.answer(by -> {
             Resealer resealer = new Resealer(context, by, prefix);
-            resealer.write(new Command.Sync(), synced -> resealer.next());
+            resealer.write(new Command.Sync(), synced -> resealer.next(), resealer::fail);
             return resealer.result;
         });
     }
@@ -81,20 +83,38 @@ final class Resealer {
         if (batch.command().operations().isEmpty()) {
             step(() -> goOn(keys, batch.taken()));
         } else {
-            write(batch.command(), outcome -> onOutcome(outcome, state, keys, batch));
+            write(
+                    batch.command(),
+                    outcome -> onOutcome(outcome, state, keys, batch),
+                    failure -> onFailure(failure, state, keys, batch));
         }
     }
 
     private void onOutcome(Outcome outcome, State before, Keys keys, ResealBatch batch) {
-        needsPass = true;
         if (outcome instanceof Outcome.Conflict) {
-            goOn(keys, ++conflicts < CONFLICTS_MAX ? 0 : batch.taken());
+            tryAgain(keys, batch);
             return;
         }
+        needsPass = true;
         for (Operation put : batch.command().operations()) {
             rewritten.putIfAbsent(List.of(put.namespace(), put.key()), value(before, put.namespace(), put.key(), ""));
         }
         goOn(keys, batch.taken());
+    }
+
+    private void onFailure(Throwable failure, State before, Keys keys, ResealBatch batch) {
+        String record = SystemNamespaces.sealed(seal(before).prefix());
+        boolean isRotated = node.replica().state().namespace(record).revision() > before.revision();
+        if (failure instanceof InvalidValueException && isRotated) {
+            tryAgain(keys, batch);
+        } else {
+            fail(failure);
+        }
+    }
+
+    private void tryAgain(Keys keys, ResealBatch batch) {
+        needsPass = true;
+        goOn(keys, ++conflicts < CONFLICTS_MAX ? 0 : batch.taken());
     }
 
     private void goOn(Keys keys, int taken) {
@@ -156,8 +176,7 @@ final class Resealer {
                 pending.add(new ResealResult.Value(namespace, key, PublicSealKey.idOf(value), note));
             }
         });
-        ResealResult done = new ResealResult(prefix, seal.keyId(), List.copyOf(rewritten.values()), skipped, pending);
-        result.complete(done);
+        result.complete(new ResealResult(prefix, seal.keyId(), List.copyOf(rewritten.values()), skipped, pending));
     }
 
     private static ResealResult.Value value(State state, String namespace, String key, String note) {
@@ -165,11 +184,11 @@ final class Resealer {
         return new ResealResult.Value(namespace, key, PublicSealKey.idOf(stored), note);
     }
 
-    private void write(Command command, Consumer<Outcome> then) {
+    private void write(Command command, Consumer<Outcome> then, Consumer<Throwable> otherwise) {
         var unused = node.write(by, command, context.deadline())
                 .whenComplete((outcome, failure) -> step(() -> {
                     if (failure != null) {
-                        fail(Failures.unwrap(failure));
+                        otherwise.accept(Failures.unwrap(failure));
                     } else if (node.replica().state().revision() < outcome.revision()) {
                         fail(new NoQuorumException(
                                 "resealing has stopped: this node did not reach revision " + outcome.revision()

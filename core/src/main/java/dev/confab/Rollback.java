@@ -8,6 +8,8 @@ import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.write.Encryption;
+import dev.confab.internal.write.WriteDifferences;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
@@ -29,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * Brings namespaces, or some keys of them, back to what they were, as one new commit: all of them or none. What is in between stays
  * in the history, and both refer to each other: {@link dev.confab.history.PastCommit#rollbackTo} and {@link
  * dev.confab.history.PastCommit#rolledBackBy}. A rollback is a commit like any other, so it can be rolled back.
+ *
+ * <p>Under a {@linkplain Sealing sealed} prefix past ciphertext comes back as it is, unchecked by rules, and past plaintext is encrypted.
+ * Values of an earlier key are encrypted again; without that private key the rollback fails with a {@link dev.confab.sealing.SealedException}.
  *
  * <p>What was is read out of what this node remembers, when {@link #preview} or {@link #commit} is called; both block on files where the
  * node has a disk. Bounded by the limits of the namespaces, not by those of a transaction. Not thread-safe.
@@ -139,11 +144,12 @@ public final class Rollback {
      */
     public RollbackPreview preview() {
         State present = node.replica().state();
+        Encryption encryption = node.writes().encryption();
         List<Comparison> differences = new ArrayList<>();
         pasts().forEach((name, then) -> {
-            String from = name + "@" + present.revision();
             SortedMap<String, String> now = only(present.namespace(name).toMap(), name);
-            differences.add(Comparison.of(from, now, then.toString(), only(then.toMap(), name)));
+            differences.add(new WriteDifferences(present, name, encryption)
+                    .ofRestored(then.toString(), now, only(then.toMap(), name)));
         });
         return new RollbackPreview(present.revision(), differences);
     }

@@ -4,10 +4,12 @@ import dev.confab.internal.node.Node;
 import dev.confab.internal.rollout.Forecast;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.write.Encryption;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.Outcome;
 import dev.confab.rollout.Audience;
@@ -103,8 +105,7 @@ public final class Rollout {
         Node node = context.node();
         Command.StartRollout command = command();
         DryRun dryRun = context.dryRun(command);
-        List<String> plan = node.surveys()
-                .forecast(command)
+        List<String> plan = forecast(node, command)
                 .thenApply(Forecast::lines)
                 .exceptionally(failure -> List.of(
                         "the nodes could not be asked: " + failure.getCause().getMessage()))
@@ -130,13 +131,32 @@ public final class Rollout {
 
     /** The nodes are asked first: afterwards those with the candidates would count as taken. The start does not wait for them. */
     private static CompletableFuture<String> start(WriteContext context, Command.StartRollout command) {
-        CompletableFuture<Forecast> forecast = context.node().surveys().forecast(command);
+        CompletableFuture<Forecast> forecast = forecast(context.node(), command);
         CompletableFuture<String> started = context.write(command).thenApply(Rollout::id);
         started.thenAcceptBoth(
                 forecast,
                 (id, expected) -> expected.warnings()
                         .forEach(warning -> log.warn("rollout {}: {}; {}", id, warning, expected.end())));
         return started;
+    }
+
+    /** The forecast leaves out keys that keep their value, which it can tell only by the stored text. */
+    private static CompletableFuture<Forecast> forecast(Node node, Command.StartRollout command) {
+        State state = node.replica().state();
+        Encryption encryption = node.writes().encryption();
+        List<Operation> comparable = command.operations().stream()
+                .map(each -> each instanceof Operation.Put put
+                                && encryption.isStored(state, put.namespace(), put.key(), put.value())
+                        ? new Operation.Put(
+                                put.namespace(),
+                                put.key(),
+                                state.namespace(put.namespace())
+                                        .get(put.key())
+                                        .orElseThrow()
+                                        .value())
+                        : each)
+                .toList();
+        return node.surveys().forecast(new Command.StartRollout(command.plan(), comparable, command.isPaused()));
     }
 
     private static String id(Outcome started) {

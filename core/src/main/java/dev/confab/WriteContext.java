@@ -6,6 +6,7 @@ import dev.confab.internal.permissions.Permissions;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.write.BearerToken;
+import dev.confab.internal.write.Encryption;
 import dev.confab.internal.write.Rehearsal;
 import dev.confab.internal.write.Requester;
 import dev.confab.model.Outcome;
@@ -78,13 +79,15 @@ record WriteContext(
 
     /** What the command would do, by what this node has now. Only the leader knows who a token is, so grants are checked only without one. */
     DryRun dryRun(Command command) {
-        Rehearsal rehearsal = node.writes().rehearse(author, reason, command);
+        Encryption encryption = node.writes().encryption();
+        Rehearsal rehearsal = node.writes().rehearse(author, reason, command, encryption);
         DryRunEvaluation evaluation = rehearsal.evaluation();
         Permissions permissions = node.permissions();
         boolean knowsCaller = credential == null && permissions.voters().isSet();
         return DryRun.of(
                 knowsCaller
                         ? new Rehearsal(evaluation.sentBy(permissions.self(), command), rehearsal.failure())
-                        : rehearsal);
+                        : rehearsal,
+                encryption);
     }
 }

@@ -44,12 +44,20 @@ final class JsonReader implements JsonText.Listener {
 
         private static final long serialVersionUID = 1L;
 
+        private final String at;
+
         private Unfit(String expected) {
-            super(expected, null, false, false);
+            this(expected, "");
         }
 
-        String expected() {
-            return String.valueOf(getMessage());
+        private Unfit(String expected, String at) {
+            super(expected, null, false, false);
+            this.at = at;
+        }
+
+        JsonFault faultOf(String text) {
+            JsonFault whole = JsonFault.ofWhole(String.valueOf(getMessage()), text);
+            return new JsonFault(whole.expected(), at, "", whole.came());
         }
     }
 
@@ -144,7 +152,7 @@ final class JsonReader implements JsonText.Listener {
     /** Which of two of a name counts, readers do not agree on. */
     private static void requireOnce(@Nullable JsonNode before) {
         if (before != null) {
-            throw new Unfit("JSON with each name once, not twice, at " + before.getJsonPointer());
+            throw new Unfit("JSON with each name once, not twice,", before.getJsonPointer());
         }
     }
 }

@@ -55,7 +55,7 @@ final class JsonSchema implements JsonDocument {
                 schema = new JsonSchema(validator, validator.registerSchema(PLACE, kept));
             }
         } catch (JsonReader.Unfit e) {
-            faults.add(JsonFault.ofWhole(e.expected(), text));
+            faults.add(e.faultOf(text));
         } catch (ValidationBudget.Exhausted e) {
             faults.add(JsonFault.ofWhole("a JSON Schema that is read " + e.within(), text));
         } catch (StackOverflowError e) {
@@ -89,7 +89,7 @@ final class JsonSchema implements JsonDocument {
             JsonValue value = JsonReader.read(text, budget);
             return value == null ? List.of() : faultsOf(validator.validate(place, value), value);
         } catch (JsonReader.Unfit e) {
-            return List.of(JsonFault.ofWhole(e.expected(), text));
+            return List.of(e.faultOf(text));
         } catch (ValidationBudget.Exhausted e) {
             return List.of(JsonFault.ofWhole("seen to fit " + e.within(), text));
         } catch (StackOverflowError e) {

@@ -8,7 +8,8 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.state.State;
-import dev.confab.internal.state.seal.Seals;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.seal.Seal;
 import dev.confab.model.ClosedException;
 import dev.confab.model.InvalidValueException;
 import dev.confab.model.NoQuorumException;
@@ -18,7 +19,6 @@ import dev.confab.schema.Violations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -66,11 +66,16 @@ public final class CheckedWrites {
 
     /** As {@link Writer#write}; it fails with an {@link InvalidValueException} where values break rules. */
     public CompletableFuture<Outcome> write(Requester by, Command command, Duration deadline) {
+        return write(by, command, deadline, encryption());
+    }
+
+    /** For a caller that makes several attempts with the same values, one after the other. */
+    public CompletableFuture<Outcome> write(Requester by, Command command, Duration deadline, Encryption encryption) {
         Cause cause = new Cause(by.author(), replica.node().name(), by.reason()); // throws for bad texts
         WriteQueue.Start unchecked = left -> writer.write(by, command, left);
         return switch (command.kind()) {
             case UPDATE, ASSIGN, SCHEDULE, CHECKED, START_ROLLOUT, CONTROL_ROLLOUT ->
-                counted(command, deadline, left -> new Written(by, cause, command, left).start());
+                counted(command, deadline, left -> new Written(by, cause, command, encryption).start(left));
             case FOUND, RECOVER, UPGRADE_RULES, CHANGE_LIMITS, TICK, COMPACT, ADMIT_NODES ->
                 counted(command, deadline, unchecked);
             case SYNC -> queue.submit(command, deadline, unchecked);
@@ -96,10 +101,10 @@ public final class CheckedWrites {
     }
 
     /** What the command would lead to on this node as it is now, with what is wrong with it by all rules. */
-    public Rehearsal rehearse(String author, String reason, Command command) {
+    public Rehearsal rehearse(String author, String reason, Command command, Encryption encryption) {
         State state = replica.state();
         Cause cause = new Cause(author, replica.node().name(), reason);
-        NodeChecks.Look look = checks.look(state, cause, command, encryption(), 1);
+        NodeChecks.Look look = checks.look(state, cause, command, encryption, 1);
         return new Rehearsal(evaluate(state, cause, look), look.failure());
     }
 
@@ -122,8 +127,10 @@ public final class CheckedWrites {
     private static DryRunEvaluation evaluate(State state, Cause cause, NodeChecks.Look look) {
         DryRunEvaluation dryRunEvaluation = DryRunEvaluation.of(state, cause, look.command());
         Decision decision = dryRunEvaluation.decision();
-        if (look.violations().isEmpty()
-                || (dryRunEvaluation.after() == null && !(decision instanceof Decision.Invalid))) {
+        boolean reachesRules = dryRunEvaluation.after() != null
+                || decision instanceof Decision.Invalid
+                || look.command() instanceof Command.Schedule;
+        if (look.violations().isEmpty() || !reachesRules) {
             return dryRunEvaluation;
         }
         List<Violation> all = new ArrayList<>(look.violations().listed());
@@ -143,19 +150,20 @@ public final class CheckedWrites {
         private final Requester by;
         private final Cause cause;
         private final Command command;
-        private final Encryption encryption = encryption();
+        private final Encryption encryption;
         private long deadlineNanos;
         private long confirmed = Long.MAX_VALUE;
         private int looks;
 
-        private Written(Requester by, Cause cause, Command command, Duration deadline) {
+        private Written(Requester by, Cause cause, Command command, Encryption encryption) {
             this.by = by;
             this.cause = cause;
             this.command = command;
-            this.deadlineNanos = nanoTime.getAsLong() + deadline.toNanos();
+            this.encryption = encryption;
         }
 
-        private CompletableFuture<Outcome> start() {
+        private CompletableFuture<Outcome> start(Duration deadline) {
+            deadlineNanos = nanos() + deadline.toNanos();
             look();
             return told;
         }
@@ -165,8 +173,7 @@ public final class CheckedWrites {
             long begunNanos = nanoTime.getAsLong();
             State state = replica.state();
             NodeChecks.Look look = checks.look(state, cause, command, encryption, looks);
-            deadlineNanos += nanoTime.getAsLong()
-                    - begunNanos; // the deadline is the leader's; a large import takes seconds here
+            encryption.spend(nanoTime.getAsLong() - begunNanos);
             if (look.isPassed()) {
                 send(look.command()).whenComplete((outcome, failure) -> answered(state, outcome, failure));
             } else if (state.revision() >= confirmed) {
@@ -192,7 +199,7 @@ public final class CheckedWrites {
                 later(() -> lookAgain(seen.revision(), why));
             } else if (why instanceof InvalidValueException invalid
                     && invalid.count() > invalid.violations().size()) {
-                later(() -> told.completeExceptionally(inFull(invalid)));
+                later(() -> told.completeExceptionally(inFull(invalid, seen)));
             } else {
                 told.completeExceptionally(why);
             }
@@ -206,9 +213,9 @@ public final class CheckedWrites {
 
         /** Voters refuse a schedule for an old key before its conditions count. Refused plaintext is not sent again: it has leaked. */
         private boolean isOvertakenByRotation(State seen) {
-            Seals now = replica.state().seals();
+            State now = replica.state();
             List<String> changed = Edits.namespaces(command)
-                    .filter(namespace -> !Objects.equals(seen.seals().of(namespace), now.of(namespace)))
+                    .filter(namespace -> isSealedAfter(seen.revision(), now, namespace))
                     .toList();
             return !changed.isEmpty() && changed.stream().allMatch(seen.seals()::covers);
         }
@@ -247,8 +254,11 @@ public final class CheckedWrites {
         }
 
         /** The ledger tells as much as it remembers; this node can tell more, where it still is so. */
-        private InvalidValueException inFull(InvalidValueException told) {
+        private InvalidValueException inFull(InvalidValueException told, State seen) {
             State state = replica.state();
+            if (Edits.namespaces(command).anyMatch(namespace -> isSealedAfter(seen.revision(), state, namespace))) {
+                return told; // it may say that plaintext has leaked, which a new look would not
+            }
             Decision here = evaluate(state, cause, checks.look(state, cause, command, encryption, looks))
                     .decision();
             return here instanceof Decision.Invalid invalid ? invalid.toException() : told;
@@ -274,8 +284,18 @@ public final class CheckedWrites {
         }
 
         private Duration left() {
-            return Duration.ofNanos(Math.max(ATTEMPT_MIN.toNanos(), deadlineNanos - nanoTime.getAsLong()));
+            return Duration.ofNanos(Math.max(ATTEMPT_MIN.toNanos(), deadlineNanos - nanos()));
         }
+
+        private long nanos() {
+            return nanoTime.getAsLong() - encryption.spentNanos();
+        }
+    }
+
+    private static boolean isSealedAfter(long revision, State state, String namespace) {
+        Seal seal = state.seals().of(namespace);
+        return seal != null
+                && state.namespace(SystemNamespaces.sealed(seal.prefix())).revision() > revision;
     }
 
     private static Throwable unwrapped(@Nullable Throwable failure) {

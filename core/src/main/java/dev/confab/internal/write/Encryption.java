@@ -34,10 +34,21 @@ public final class Encryption {
     private final Map<Value, Optional<String>> opened = new HashMap<>();
     private final Map<Value, String> sealed = new HashMap<>();
 
+    private long spentNanos;
+
     private record Value(String namespace, String key, String text) {}
 
-    public Encryption(Keyring keyring) {
+    Encryption(Keyring keyring) {
         this.keyring = keyring;
+    }
+
+    /** How long the attempts at its write have taken on this node. Deadlines do not count that: a large import takes seconds. */
+    public long spentNanos() {
+        return spentNanos;
+    }
+
+    void spend(long nanos) {
+        spentNanos += nanos;
     }
 
     Keyring keyring() {
@@ -82,7 +93,7 @@ public final class Encryption {
     }
 
     /** Whether a rollback to that past value would leave the key as it is. */
-    public boolean isRestored(State state, String namespace, String key, String past) {
+    boolean isRestored(State state, String namespace, String key, String past) {
         String value = isOfEarlierKey(state, namespace, key, past) ? plaintext(namespace, key, past) : past;
         return value != null && isStored(state, namespace, key, value);
     }
@@ -117,9 +128,15 @@ public final class Encryption {
         requireFits(state.settings().limits().max(Limit.VALUE_BYTES), key, value);
         return sealed.compute(
                 new Value(namespace, key, value),
-                (any, known) -> known != null && seal.isKeyOf(known)
-                        ? known
-                        : Envelope.seal(seal.rawPublicKey(), namespace, key, value));
+                (plain, known) -> known != null && seal.isKeyOf(known) ? known : encrypt(seal, plain));
+    }
+
+    private String encrypt(Seal seal, Value plain) {
+        String text = Envelope.seal(seal.rawPublicKey(), plain.namespace(), plain.key(), plain.text());
+        if (keyring.has(plain.namespace(), seal.keyId())) {
+            opened.put(new Value(plain.namespace(), plain.key(), text), Optional.of(plain.text()));
+        }
+        return text;
     }
 
     private void requireNoKey(String namespace) {

@@ -233,6 +233,7 @@ public final class NodeChecks {
         /** All rules that came or changed were heard of: one that names a JSON Schema changes with it. */
         private void atRules() {
             newRules.forEach((ruled, targets) -> {
+                mustStayUnsealed(ruled);
                 for (Rule rule : after.schemaOf(ruled).rules()) {
                     boolean isNew = targets.contains(rule.target());
                     if (rule instanceof JsonSchemaRule json && isNew) {
@@ -315,6 +316,15 @@ public final class NodeChecks {
         /** The values of a sealed namespace are ciphertext here, and were checked before they were encrypted. */
         private Schema schemaInTheClear(String namespace) {
             return before.seals().covers(namespace) ? Schema.NONE : after.schemaOf(namespace);
+        }
+
+        /** Voters check new rules against the present values only as long as these are not sealed. */
+        private void mustStayUnsealed(String namespace) {
+            if (before.settings().version() >= Rules.SEALING && !before.seals().covers(namespace)) {
+                for (int end = namespace.length(); end > 0; end = namespace.lastIndexOf('/', end - 1)) {
+                    mustStay(SystemNamespaces.sealed(namespace.substring(0, end)));
+                }
+            }
         }
 
         private void mustStay(String namespace) {

@@ -20,7 +20,8 @@ import java.util.Optional;
 
 /**
  * One transaction that seals values of a namespace to its present key. The values are ciphertext, so no rule stands against them. Its
- * conditions fail if a value, the key or the candidates have changed; a temporary value changes the version too. Immutable.
+ * conditions fail if a value or the candidates have changed; a temporary value changes the version too. After a rotation voters
+ * refuse it. Immutable.
  *
  * @param taken how many of the given keys it has dealt with; at least one
  */
@@ -34,9 +35,9 @@ public record ResealBatch(Command.Update command, int taken) {
         Seal seal = Objects.requireNonNull(state.seals().of(namespace));
         Limits limits = state.settings().limits();
         List<Condition> conditions = new ArrayList<>();
-        for (String name : List.of(SystemNamespaces.sealed(seal.prefix()), SystemNamespaces.candidates(namespace))) {
-            conditions.add(new Condition.Unchanged(name, state.namespace(name).revision()));
-        }
+        String candidates = SystemNamespaces.candidates(namespace);
+        conditions.add(
+                new Condition.Unchanged(candidates, state.namespace(candidates).revision()));
         long keysMax = Math.max(1, Math.min(KEYS_MAX, limits.max(Limit.TRANSACTION_CHANGES) - conditions.size()));
         List<Operation> puts = new ArrayList<>();
         long bytes = 0;

@@ -12,6 +12,7 @@ import dev.confab.model.Outcome;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -25,10 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class WriteQueue {
 
+    /** How soon a write is checked again whose deadline could not end yet. */
+    private static final Duration RECHECK_MIN = Duration.ofMillis(20);
+
     private final RecentView view;
     private final Function<Command, Claim> claims;
     private final NodeThreads threads;
-    private final LongSupplier nanoTime;
+    private final PausableClock clock; // does not count the time in which earlier writes are encrypted
     private final Claim claimed = new Claim();
     private final Set<Waiting> waiting = new LinkedHashSet<>();
     private long waitingChars;
@@ -44,7 +48,7 @@ final class WriteQueue {
     private final class Waiting {
 
         private final CompletableFuture<Outcome> result = new CompletableFuture<>();
-        private final long sinceNanos = nanoTime.getAsLong();
+        private final long sinceNanos = clock.nanos();
         private final Command command;
         private final Duration deadline;
         private final Start start;
@@ -59,7 +63,7 @@ final class WriteQueue {
         }
 
         private Duration left() {
-            long now = nanoTime.getAsLong();
+            long now = clock.nanos();
             return Duration.ofNanos(Math.max(0, deadline.toNanos() - Math.min(now - sinceNanos, now - answeredNanos)));
         }
     }
@@ -68,8 +72,8 @@ final class WriteQueue {
         this.view = view;
         this.claims = claims;
         this.threads = threads;
-        this.nanoTime = nanoTime;
-        this.answeredNanos = nanoTime.getAsLong();
+        this.clock = new PausableClock(nanoTime);
+        this.answeredNanos = clock.nanos();
     }
 
     CompletableFuture<Outcome> submit(Command command, Duration deadline, Start start) {
@@ -115,15 +119,18 @@ final class WriteQueue {
     }
 
     private CompletableFuture<Outcome> start(Start start, Duration left, Claim claim) {
+        if (claim.isEmpty()) {
+            return start.within(left);
+        }
         CompletableFuture<Outcome> started;
+        clock.pause();
         try {
             started = start.within(left);
         } catch (RuntimeException | Error e) {
             release(claim, false);
             throw e;
-        }
-        if (claim.isEmpty()) {
-            return started;
+        } finally {
+            clock.resume();
         }
         CompletableFuture<Outcome> result = new CompletableFuture<>();
         var unused = started.whenComplete((outcome, failure) -> {
@@ -135,7 +142,7 @@ final class WriteQueue {
 
     private synchronized void release(Claim claim, boolean isAnswered) {
         claimed.remove(claim);
-        answeredNanos = isAnswered ? nanoTime.getAsLong() : answeredNanos;
+        answeredNanos = isAnswered ? clock.nanos() : answeredNanos;
         if (!waiting.isEmpty()) {
             threads.checks().execute(this::advance);
         }
@@ -174,7 +181,7 @@ final class WriteQueue {
     private void onRefreshed(Waiting first, @Nullable Throwable failure) {
         Throwable why;
         synchronized (this) {
-            answeredNanos = failure == null ? nanoTime.getAsLong() : answeredNanos;
+            answeredNanos = failure == null ? clock.nanos() : answeredNanos;
             why = failure == null ? null : Failures.unwrap(failure);
             why = why instanceof ClosedException || isClosed ? notWritten("this node was closed") : why;
             goOn(first, why != null);
@@ -197,8 +204,7 @@ final class WriteQueue {
             if (!waiting.contains(write)) {
                 return;
             } else if (write == busy || !write.left().isZero()) {
-                write.timer =
-                        threads.later(write == busy ? CheckedWrites.ATTEMPT_MIN : write.left(), () -> expire(write));
+                write.timer = threads.later(RECHECK_MIN.plus(write.left()), () -> expire(write));
                 return;
             }
             remove(write);
@@ -223,7 +229,7 @@ final class WriteQueue {
     private static void complete(
             CompletableFuture<Outcome> result, @Nullable Outcome outcome, @Nullable Throwable failure) {
         if (failure == null) {
-            result.complete(outcome);
+            result.complete(Objects.requireNonNull(outcome));
         } else {
             result.completeExceptionally(failure);
         }

@@ -148,7 +148,7 @@ class JsonSchemaTest {
             })
     void shouldTakeNoValueThatReadersReadDifferently(String value, String expected) {
         assertThat(JsonDocument.of("{}").faultsOf(value, budget))
-                .extracting(JsonFault::expected)
+                .extracting(JsonFault::said)
                 .containsExactly(expected);
     }
 

@@ -1,0 +1,143 @@
+package dev.confab.internal.write;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.confab.gossip.wire.Epoch;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.local.NodeThreads;
+import dev.confab.internal.raft.Answer;
+import dev.confab.internal.raft.AppliedCommit;
+import dev.confab.internal.raft.LedgerListener;
+import dev.confab.internal.raft.MemoryLedger;
+import dev.confab.internal.raft.Voters;
+import dev.confab.internal.replica.Replica;
+import dev.confab.internal.replica.ReplicaLimits;
+import dev.confab.internal.seal.Keyring;
+import dev.confab.internal.state.Command;
+import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.Limits;
+import dev.confab.internal.state.Rules;
+import dev.confab.internal.state.State;
+import dev.confab.model.Outcome;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The write paths of several nodes over one ledger. A replica learns only what its own writes make it pull, so it is often old. */
+final class TestWriters implements AutoCloseable {
+
+    static final Duration LONG = Duration.ofSeconds(20);
+
+    private static final PeerId NODE = PeerId.of("node");
+
+    private final NodeThreads threads = new NodeThreads(NODE);
+    private final List<Commit> commits = new CopyOnWriteArrayList<>();
+    private final MemoryLedger ledger = new MemoryLedger(NODE, Clock.systemUTC(), threads.loop(), new Recording());
+    private final AtomicLong origins = new AtomicLong();
+
+    TestWriters() {
+        start(Keyring.EMPTY)
+                .write(new Command.Found(new UUID(1, 2), new Epoch(1, 3), Limits.DEFAULT, Rules.SEALING))
+                .join();
+    }
+
+    /** Starts one with an empty replica. */
+    Path start(Keyring keyring) {
+        return new Path(keyring);
+    }
+
+    @Override
+    public void close() {
+        threads.end(System.nanoTime() + LONG.toNanos());
+    }
+
+    /** The write path of one node. */
+    final class Path implements CatchUp {
+
+        final Replica replica = new Replica(NODE, State.EMPTY, ReplicaLimits.DEFAULT);
+        final List<String> sent = new CopyOnWriteArrayList<>();
+        final AtomicLong skippedNanos = new AtomicLong();
+        final CheckedWrites writes;
+        volatile OptionalLong viewAgeNanos = OptionalLong.empty();
+        private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
+
+        private Path(Keyring keyring) {
+            CommandSender sender = new CommandSender(
+                    this::deliver,
+                    origins.incrementAndGet(),
+                    () -> replica.state().head(),
+                    this::now,
+                    Runnable::run);
+            Writer writer = new Writer(
+                    sender, replica, this, threads, this::now, revision -> CompletableFuture.completedFuture(null));
+            RecentView view = new RecentView(writer, replica, (epoch, now) -> viewAgeNanos, this::now);
+            writes = new CheckedWrites(writer, replica, new NodeChecks(keyring), view, threads, this::now);
+        }
+
+        private long now() {
+            return System.nanoTime() + skippedNanos.get();
+        }
+
+        private CompletableFuture<List<Answer>> deliver(byte[] items, BearerToken token, Duration atMost) {
+            sent.add(new String(items, ISO_8859_1));
+            return gate.thenCompose(open -> ledger.propose(items));
+        }
+
+        CompletableFuture<Outcome> write(Command command) {
+            return write(command, LONG);
+        }
+
+        CompletableFuture<Outcome> write(Command command, Duration deadline) {
+            return writes.write(new Requester("alice", ""), command, deadline)
+                    .orTimeout(LONG.toSeconds(), TimeUnit.SECONDS);
+        }
+
+        /** Holds up what it sends from now on, until the result is completed. */
+        CompletableFuture<Void> hold() {
+            gate = new CompletableFuture<>();
+            return gate;
+        }
+
+        /** Brings the replica up to date without a write. */
+        State pull() {
+            CompletableFuture.runAsync(this::offerAll, threads.loop()).join();
+            return replica.state();
+        }
+
+        private void offerAll() {
+            commits.stream()
+                    .filter(commit -> commit.revision() > replica.state().revision())
+                    .forEach(replica::offer);
+        }
+
+        @Override
+        public void heard(Commit commit) {}
+
+        @Override
+        public void missing(long revision) {
+            threads.loop().execute(this::offerAll);
+        }
+    }
+
+    private final class Recording implements LedgerListener {
+        @Override
+        public void onCommits(List<AppliedCommit> steps) {
+            steps.forEach(step -> commits.add(step.commit()));
+        }
+
+        @Override
+        public void onJump(State state) {}
+
+        @Override
+        public void onVoters(Voters voters) {}
+
+        @Override
+        public void onFailure(Throwable cause) {}
+    }
+}
