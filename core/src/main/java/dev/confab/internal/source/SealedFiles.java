@@ -50,7 +50,7 @@ record SealedFiles(Seals seals, Keyring keyring) {
         String expected = "the key " + seal.keyId() + " of the sealed prefix " + seal.prefix();
         if (SealedText.isSealed(value)) {
             return expected + ", is encrypted to the key " + SealedText.keyIdOf(value)
-                    + ". reseal() changes no file, so encrypt this one again with `confab seal`";
+                    + ". reseal() changes no file, so encrypt this one again with `confab seal` and --key-file for that key";
         }
         return expected + ", is plaintext. "
                 + (!value.isEmpty() && SealedText.isSealed(value.substring(1))

@@ -3,7 +3,6 @@ package dev.confab.internal.state;
 import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.state.access.AccessCheck;
 import dev.confab.internal.state.access.Caller;
-import dev.confab.internal.state.seal.Seals;
 import dev.confab.model.RequestId;
 import dev.confab.schema.Violations;
 import java.util.List;
@@ -33,20 +32,8 @@ public record DryRunEvaluation(
 
     /** Rehearses an update, an assignment, or one that was checked. Pure. */
     public static DryRunEvaluation of(State state, Cause cause, Command command) {
-        return of(state, cause, command, state.seals());
-    }
-
-    /**
-     * As {@link #of}, for a state and a command whose values are decrypted: plaintext is accepted under sealed prefixes, and all rules are checked
-     * there. The violations and changes may then contain secrets.
-     */
-    public static DryRunEvaluation ofPlaintext(State state, Cause cause, Command command) {
-        return of(state, cause, command, Seals.NONE);
-    }
-
-    private static DryRunEvaluation of(State state, Cause cause, Command command, Seals seals) {
         Request request = new Request(NOBODY, state.head().epoch(), state.revision(), cause, command);
-        Evaluation evaluation = new Evaluation(state, request, cause, state.time(), seals);
+        Evaluation evaluation = new Evaluation(state, request, cause, state.time());
         Decision decision = evaluation.applied().decision();
         Commit attempt = evaluation.attempt();
         Namespace stillOpen = evaluation.after().namespace(SystemNamespaces.ROLLOUTS);

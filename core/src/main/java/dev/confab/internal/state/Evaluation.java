@@ -7,7 +7,6 @@ import dev.confab.internal.state.rollout.RolloutConflicts;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.internal.state.seal.NewValues;
 import dev.confab.internal.state.seal.SealChange;
-import dev.confab.internal.state.seal.Seals;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
@@ -32,7 +31,6 @@ final class Evaluation {
     private final Request request;
     private final Instant time;
     private final LimitChecks limits;
-    private final Seals seals;
     private Cause cause;
     private State after;
     private Collection<Operation> carriedOut = List.of();
@@ -41,12 +39,6 @@ final class Evaluation {
 
     /** Records {@code cause} in the commit; the limits are for the request's own. */
     Evaluation(State before, Request request, Cause cause, Instant time) {
-        this(before, request, cause, time, before.seals());
-    }
-
-    /** With {@link Seals#NONE}, values under sealed prefixes are taken for plaintext and checked by all rules. */
-    Evaluation(State before, Request request, Cause cause, Instant time, Seals seals) {
-        this.seals = seals;
         this.before = before;
         this.request = request;
         this.time = time;
@@ -95,7 +87,7 @@ final class Evaluation {
                 : SealChange.obstacle(before, command).orElse(null);
         if (obstacle != null) {
             return new Decision.Invalid(before.revision(), List.of(obstacle), 1);
-        } else if (seals.isEmpty()) {
+        } else if (before.seals().isEmpty()) {
             return null;
         }
         NewValues values = NewValues.of(before, command);
@@ -399,7 +391,7 @@ final class Evaluation {
         if (refused == null) {
             attempt = applied.commit();
             attempted = after;
-            refused = new SchemaChecks(before, after, changes, request.command(), seals).refusal();
+            refused = new SchemaChecks(before, after, changes, request.command()).refusal();
         }
         return unless(refused, applied);
     }

@@ -3,7 +3,6 @@ package dev.confab.internal.state;
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.schema.ValueChecks;
-import dev.confab.internal.state.seal.Seals;
 import dev.confab.model.Condition;
 import dev.confab.schema.JsonSchemaRule;
 import dev.confab.schema.KeyRule;
@@ -29,7 +28,6 @@ final class SchemaChecks {
 
     private final State before;
     private final State after;
-    private final Seals seals;
     private final Command command;
     private final boolean isForced;
     private final boolean wasLookedAt; // when it was scheduled, or when its rollout started
@@ -37,23 +35,16 @@ final class SchemaChecks {
     private final Spellings spellings;
     private final Violations found;
 
-    SchemaChecks(State before, State after, List<Change> changes, Command command, Seals seals) {
-        this(before, after, changes, command, seals, Rules.checkedSpellings(before), new Violations());
+    SchemaChecks(State before, State after, List<Change> changes, Command command) {
+        this(before, after, changes, command, Rules.checkedSpellings(before), new Violations());
     }
 
     private SchemaChecks(
-            State before,
-            State after,
-            List<Change> changes,
-            Command command,
-            Seals seals,
-            Spellings spellings,
-            Violations found) {
+            State before, State after, List<Change> changes, Command command, Spellings spellings, Violations found) {
         this.spellings = spellings;
         this.found = found;
         this.before = before;
         this.after = after;
-        this.seals = seals;
         this.command = command;
         this.isForced = command instanceof Command.Checked checked && checked.isForced();
         this.wasLookedAt = command instanceof Command.Tick || command instanceof Command.ControlRollout;
@@ -69,7 +60,7 @@ final class SchemaChecks {
 
     /** Adds what the changes break in other spellings than those of the rules. */
     static void checkOtherSpellings(State before, State after, List<Change> changes, Command command, Violations into) {
-        SchemaChecks checks = new SchemaChecks(before, after, changes, command, before.seals(), Spellings.OTHERS, into);
+        SchemaChecks checks = new SchemaChecks(before, after, changes, command, Spellings.OTHERS, into);
         checks.changed.forEach(checks::checkValues);
     }
 
@@ -149,7 +140,8 @@ final class SchemaChecks {
         Namespace indexed = (spellings == Spellings.OTHERS ? before : after).namespace(namespace);
         ValueChecks.Values values =
                 new ValueChecks.Values(namespace, after.namespace(namespace)::value, indexed::keysByFolded);
-        return new ValueChecks(schema, spellings, values, found).sealedIf(seals.covers(namespace));
+        return new ValueChecks(schema, spellings, values, found)
+                .sealedIf(before.seals().covers(namespace));
     }
 
     private void checkSyntax(String namespace, String target) {

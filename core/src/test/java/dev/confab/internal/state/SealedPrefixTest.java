@@ -226,23 +226,6 @@ final class SealedPrefixTest {
     }
 
     @Test
-    void shouldCheckAllRulesOnPlaintextIfAsked() {
-        seal(ACME, 1);
-        client.send(update(rule("port", "type=integer")));
-        Cause cause = new Cause("ann", "node-1", "");
-
-        assertThat(DryRunEvaluation.ofPlaintext(state(), cause, update(put("port", "80")))
-                        .decision())
-                .isInstanceOf(Decision.Decided.class);
-        assertThat(DryRunEvaluation.ofPlaintext(state(), cause, update(put("port", "x")))
-                        .decision())
-                .isInstanceOfSatisfying(
-                        Decision.Invalid.class,
-                        invalid ->
-                                assertThat(invalid.violations().get(0).came()).isEqualTo("\"x\""));
-    }
-
-    @Test
     void shouldNeverStoreOrQuoteARefusedValueWhateverComes() {
         List<String> places = List.of("prod", ACME, SHOP, ACME + "2");
         for (int seed = 0; seed < 30; seed++) {
