@@ -11,7 +11,7 @@ public interface Decoder<T> {
      * Returns the value.
      *
      * @throws IllegalArgumentException where the text has none; its message says what was expected and becomes the reason of the
-     *     {@link Rejection}. Any other unchecked exception counts as well
+     *     {@link Rejection}, unless the text is sealed. Any other unchecked exception counts as well
      */
     T decode(String text);
 }

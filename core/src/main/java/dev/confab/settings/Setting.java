@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  * cannot be decoded, or that a check refuses, is rejected and the last good one stays; see {@link Rejection}. A good value that
  * a bad one overtakes before it was decoded here is never seen, so nodes may differ until a good one comes. Thread-safe.
  *
+ * <p>A {@linkplain dev.confab.Sealing sealed} value is read as plaintext, with placeholders as in any value. If this node cannot decrypt
+ * it, creating the setting throws {@link dev.confab.sealing.SealedException}; if its placeholders cannot be resolved, {@link
+ * IllegalStateException}. An existing setting rejects such a value, and never takes a lower layer's for it. Exceptions of decoders,
+ * constructors, functions and listeners that were given a sealed value are reported without their messages.
+ *
  * <p>On the node that writes a key, its settings have the new value when the future of the write completes.
  *
  * <p>Make it once and keep it. A node forgets one that nobody refers to any more, unless it has listeners, and keeps {@value
@@ -73,7 +78,7 @@ public final class Setting<T> implements Supplier<T>, AutoCloseable {
 
     /** The present value and where it comes from. */
     public Reading<T> reading() {
-        return present().reading();
+        return updater == null ? present().reading() : updater.reading();
     }
 
     private SettingValue<T> present() {

@@ -119,7 +119,9 @@ public final class BeanRejections {
                 .map(key -> rejections.of(
                         layers + " for " + failure.bean() + " " + key,
                         values.values().lookup(Objects.requireNonNullElse(values.counting(key), key)),
-                        new BindingError(key, failure.reason())))
+                        new BindingError(
+                                key,
+                                values.failure(key).map(BindingError::reason).orElse(failure.reason()))))
                 .toList();
         return new Rejected(values.namespaces(), each, uniform(failure.heldBack()));
     }

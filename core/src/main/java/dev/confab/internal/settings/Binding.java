@@ -10,6 +10,7 @@ import dev.confab.settings.Rejection;
 import dev.confab.settings.Setting;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,8 @@ final class Binding<T> extends SettingUpdater<T> {
     private final SettingProgress progress;
     private volatile boolean isGood; // whether its last value is one that was agreed on as a whole, and so stays
     private volatile @Nullable Map<String, String> texts; // of which its value was made; null if that failed
+    private volatile @Nullable String secret;
+    private volatile @Nullable Supplier<RuntimeException> unreadable;
 
     /** How the node refers to a binding, and what that asked for. */
     static final class Handle extends SettingUpdater.Handle<Binding<?>> {
@@ -86,6 +90,8 @@ final class Binding<T> extends SettingUpdater<T> {
      * Gives out the setting, once it was made for the first time: waits for that where another thread is at it, but not for a decoder that
      * hangs, nor in one that asks for its own setting; then it has its default until then. Whoever comes after one that waited in
      * vain does not wait.
+     *
+     * @throws RuntimeException if it needs a secret that cannot be read
      */
     Setting<T> setting() {
         if (!progress.isBeingMadeHere()) {
@@ -98,7 +104,19 @@ final class Binding<T> extends SettingUpdater<T> {
                 Thread.currentThread().interrupt();
             }
         }
-        return acquire();
+        Setting<T> setting = acquire();
+        Supplier<RuntimeException> failure = unreadable;
+        if (failure != null) {
+            release();
+            throw failure.get();
+        }
+        return setting;
+    }
+
+    /** Key and namespace of a sealed value that it has ever had; null if it had none. Old values live on in listeners and derived settings. */
+    @Nullable
+    String secret() {
+        return secret;
     }
 
     SettingDefinition<T> recipe() {
@@ -287,6 +305,8 @@ final class Binding<T> extends SettingUpdater<T> {
 
     private void take(CandidateResolution<T> resolution) {
         ResolvedValue<T> own = resolution.variant(0);
+        resolution.secret().ifPresent(found -> secret = found);
+        unreadable = own.unreadable();
         Optional<Reading<T>> made = reading(own)
                 .map(reading ->
                         isUnchangedByRollout(resolution) ? new Reading<>(last().value(), reading.origin()) : reading);
@@ -294,6 +314,9 @@ final class Binding<T> extends SettingUpdater<T> {
                 .orElseGet(() -> lastGood(resolution.forNode()));
         if (made.isPresent()) {
             isGood = own.isWhole() && own.attempt() instanceof Resolution.Made<T>;
+            if (own.secret() != null) {
+                warnOfRewrittenSecrets(own.texts());
+            }
         }
         texts = made.isPresent() ? own.texts() : null;
         showIfOther(next.withVariants(
@@ -301,9 +324,20 @@ final class Binding<T> extends SettingUpdater<T> {
                 number -> reading(resolution.variant(number)).map(Reading::value)));
         if (resolution.refused().isEmpty()) {
             hub.refused().accepted(this);
-        } else {
+        } else if (own.unreadable() == null || first.getCount() == 0) { // else its creation throws
             hub.refused().rejected(this, resolution.refused());
         }
+    }
+
+    /** A generated password may look like a placeholder by chance, and nobody sees what became of it. */
+    private void warnOfRewrittenSecrets(Map<String, String> now) {
+        Map<String, String> before = Objects.requireNonNullElse(texts, Map.of());
+        now.forEach((key, text) -> {
+            String namespace = view.present().sealedNamespaceOf(key);
+            if (namespace != null && !text.equals(before.get(key)) && Placeholders.hasEscapeOrDefault(text)) {
+                hub.warnRewritten(namespace, key);
+            }
+        });
     }
 
     /** Steps and promotions keep the object, or listeners would hear of them if its type has no equals. */

@@ -1,5 +1,7 @@
 package dev.confab.internal.settings;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * What is wrong with a value. Immutable.
  *
@@ -29,7 +31,12 @@ record BindingError(String key, String reason) {
         }
     }
 
-    private static String threw(Throwable cause) {
+    /** @param secret key and namespace of a sealed value that the message may quote, or null */
+    static String reason(Throwable cause, @Nullable String secret) {
+        return secret == null ? reason(cause) : WithheldException.reason(threw(cause), secret);
+    }
+
+    static String threw(Throwable cause) {
         return "threw " + cause.getClass().getSimpleName();
     }
 

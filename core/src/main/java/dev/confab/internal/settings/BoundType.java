@@ -42,7 +42,7 @@ final class BoundType implements ComponentReader {
             @Nullable Function<Object, @Nullable Object> byDefault) {
 
         private @Nullable Object of(@Nullable Object instance, ComponentTexts texts, String prefix) {
-            return instance == null ? null : texts.guarded(prefix, () -> accessor.apply(instance));
+            return instance == null ? null : texts.made(prefix, () -> accessor.apply(instance));
         }
     }
 
@@ -87,7 +87,7 @@ final class BoundType implements ComponentReader {
         if (hasDrafts && texts.faultCount() == faultsBefore) {
             readDrafts(key, values, fallback, texts);
         }
-        return texts.faultCount() == faultsBefore ? texts.guarded(key, () -> maker.make(values)) : null;
+        return texts.faultCount() == faultsBefore ? texts.made(key, () -> maker.make(values)) : null;
     }
 
     /** What is nearest to the caller counts: what was given, the annotation, what the type makes by itself. */
@@ -99,7 +99,7 @@ final class BoundType implements ComponentReader {
 
     /** Where a default method gives a record or interface that keys change in part, it is asked when all else is there. */
     private void readDrafts(String key, @Nullable Object[] values, @Nullable Object fallback, ComponentTexts texts) {
-        Object draft = texts.guarded(key, () -> maker.draft(values));
+        Object draft = texts.made(key, () -> maker.draft(values));
         for (int i = 0; i < values.length && draft != null; i++) {
             Component component = components.get(i);
             Function<Object, @Nullable Object> byDefault = component.byDefault();
@@ -109,7 +109,7 @@ final class BoundType implements ComponentReader {
                     && component.part() instanceof BoundType
                     && given(component, fallback, key, texts) == null
                     && component.part().isSet(below, texts)) {
-                Object base = texts.guarded(below, () -> byDefault.apply(draft));
+                Object base = texts.made(below, () -> byDefault.apply(draft));
                 values[i] = base == null ? null : component.part().read(below, base, texts);
             }
         }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Makes a setting's value on a node that may have candidates, and its {@linkplain SettingValue variants} for requests. A candidate that
@@ -115,6 +116,13 @@ final class CandidateResolution<T> {
 
     List<Candidates> forRequests() {
         return List.copyOf(forRequests);
+    }
+
+    /** Key and namespace of a sealed value of which any variant is made. */
+    Optional<String> secret() {
+        return variants.stream()
+                .flatMap(variant -> Stream.ofNullable(variant.resolved().secret()))
+                .findFirst();
     }
 
     boolean hasCandidates() {

@@ -39,15 +39,8 @@ final class ComponentTexts {
             fault(found, BindingError.NOTHING);
             return null;
         }
-        return guarded(found, () -> decode(type, String.valueOf(texts.text(found))));
-    }
-
-    private static Object decode(TypeDecoder<?> type, String text) {
-        try {
-            return type.decode(text);
-        } catch (Throwable e) {
-            throw new IllegalArgumentException(type.refusal(text, e), e);
-        }
+        return guarded(
+                found, () -> new DecodedValue<>(type, String.valueOf(texts.text(found))).get(texts.secretIn(found)));
     }
 
     boolean has(String key) {
@@ -166,8 +159,19 @@ final class ComponentTexts {
     Object guarded(String key, Supplier<@Nullable Object> maker) {
         try {
             return maker.get();
-        } catch (Throwable e) { // whatever a constructor throws: the node and the other settings go on
+        } catch (Throwable e) { // whatever a decoder throws: the node and the other settings go on
             fault(key, BindingError.reason(e));
+            return null;
+        }
+    }
+
+    /** As {@link #guarded}, for code of the application that is given the values which were read. */
+    @Nullable
+    Object made(String key, Supplier<@Nullable Object> maker) {
+        try {
+            return maker.get();
+        } catch (Throwable e) { // whatever a constructor throws: the node and the other settings go on
+            fault(key, BindingError.reason(e, texts.firstSecret()));
             return null;
         }
     }

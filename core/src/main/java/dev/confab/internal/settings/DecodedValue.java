@@ -9,6 +9,7 @@ final class DecodedValue<T> {
     private final String text;
     private @Nullable T value;
     private @Nullable String refusal;
+    private String threw = "";
 
     DecodedValue(TypeDecoder<T> type, String text) {
         this.type = type;
@@ -19,18 +20,22 @@ final class DecodedValue<T> {
         return text.equals(other);
     }
 
-    /** @throws IllegalArgumentException where it has none */
-    synchronized T get() {
+    /**
+     * @param secret key and namespace of a sealed value in the text, or null
+     * @throws IllegalArgumentException where it has none
+     */
+    synchronized T get(@Nullable String secret) {
         T known = value;
         if (known == null && refusal == null) {
             try {
                 known = value = type.decode(text);
             } catch (Throwable e) { // whatever a decoder throws: the node and the other settings go on
                 refusal = type.refusal(text, e);
+                threw = BindingError.threw(e);
             }
         }
         if (known == null) {
-            throw new IllegalArgumentException(refusal);
+            throw new IllegalArgumentException(secret == null ? refusal : type.refusalOfSecret(threw, secret));
         }
         return known;
     }

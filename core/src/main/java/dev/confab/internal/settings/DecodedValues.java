@@ -23,15 +23,11 @@ final class DecodedValues {
 
     private record Key(TypeDecoder<?> type, String text) {}
 
-    /**
-     * Returns the value.
-     *
-     * @throws IllegalArgumentException where the decoder refuses the text, also from memory
-     */
-    <T> T decode(TypeDecoder<T> type, String text) {
+    /** Returns the one that is remembered, or a new one. */
+    <T> DecodedValue<T> of(TypeDecoder<T> type, String text) {
         DecodedValue<?> decoded = cache.get(new Key(type, text), key -> new DecodedValue<>(type, text));
         @SuppressWarnings("unchecked") // it was put in under that type
         DecodedValue<T> own = (DecodedValue<T>) decoded;
-        return own.get();
+        return own;
     }
 }

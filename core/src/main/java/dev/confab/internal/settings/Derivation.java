@@ -74,11 +74,15 @@ final class Derivation<T, R> extends SettingUpdater<R> {
         try {
             return apply(function, source.fallback());
         } catch (Throwable e) {
+            String secret = source.binding().secret();
+            Throwable cause = secret == null ? e : WithheldException.of(e);
             if (e != forPresent) {
-                e.addSuppressed(forPresent);
+                cause.addSuppressed(secret == null ? forPresent : WithheldException.of(forPresent));
             }
             throw new IllegalArgumentException(
-                    "the function must have a value for the default of " + source + "; " + BindingError.reason(e), e);
+                    "the function must have a value for the default of " + source + "; "
+                            + BindingError.reason(e, secret),
+                    cause);
         }
     }
 
@@ -161,7 +165,11 @@ final class Derivation<T, R> extends SettingUpdater<R> {
         binding()
                 .hub()
                 .refused()
-                .rejected(this, from.origin(), "the function of map failed: " + BindingError.reason(cause));
+                .rejected(
+                        this,
+                        from.origin(),
+                        "the function of map failed: "
+                                + BindingError.reason(cause, binding().secret()));
     }
 
     private void report(Candidates candidates, Throwable cause) {

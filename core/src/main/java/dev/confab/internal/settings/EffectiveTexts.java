@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +29,11 @@ final class EffectiveTexts implements KeyTexts {
     private final Map<String, String> read = new HashMap<>();
     private final Set<String> answered = new HashSet<>();
     private final Map<String, Integer> layersOfLists = new HashMap<>();
+    private final SecretReads secrets;
 
     EffectiveTexts(LayeredValues present) {
         this.present = present;
+        this.secrets = new SecretReads(present);
         this.hasVariables = present.hasVariables();
     }
 
@@ -73,7 +76,21 @@ final class EffectiveTexts implements KeyTexts {
 
     @Override
     public @Nullable String text(String key) {
-        return Placeholders.resolve(key, this::raw);
+        return secrets.resolve(key, () -> Placeholders.resolve(key, name -> raw(key, name)));
+    }
+
+    @Override
+    public @Nullable String secretIn(String key) {
+        return secrets.secretIn(key);
+    }
+
+    @Override
+    public @Nullable String firstSecret() {
+        return secrets.firstSecret();
+    }
+
+    SecretReads secrets() {
+        return secrets;
     }
 
     @Override
@@ -103,7 +120,7 @@ final class EffectiveTexts implements KeyTexts {
 
     /** What was asked for so far. */
     Asked asked() {
-        return new Asked(keys, prefixes);
+        return new Asked(keys, prefixes, secrets.fragments());
     }
 
     /** Where the value of a key comes from, which has one. */
@@ -124,18 +141,24 @@ final class EffectiveTexts implements KeyTexts {
                 .orElseGet(() -> Origins.ofDefault(name));
     }
 
-    private @Nullable String raw(String key) {
+    /** The text of a key as it was written, which is read for that of another, or for itself. */
+    private @Nullable String raw(String resolved, String key) {
         if (!answered.contains(key)) {
             keys.add(KeyGroups.uniform(key));
         }
-        String exact = present.values().value(key);
-        if (exact != null) {
-            used.add(key);
-            read.put(key, exact);
-            return exact;
+        List<String> found = present.values().value(key) != null ? List.of(key) : spellings(key);
+        if (found.isEmpty()) {
+            secrets.onMissing(key);
+            return null;
         }
-        List<String> others = spellings(key);
-        return others.isEmpty() ? null : read.computeIfAbsent(others.get(0), present.values()::value);
+        String spelled = found.get(0);
+        String text = Objects.requireNonNull(present.values().value(spelled));
+        secrets.onRead(resolved, spelled, text);
+        if (spelled.equals(key)) {
+            used.add(key);
+        }
+        read.put(spelled, text);
+        return text;
     }
 
     private List<String> ofHighest(List<String> found) {

@@ -56,7 +56,7 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
             if (!type.isText() && texts.isEmptyVariable(one)) {
                 throw new IllegalArgumentException(BindingError.NOTHING);
             }
-            T value = decode(Objects.requireNonNull(texts.text(one)));
+            T value = decoded(Objects.requireNonNull(texts.text(one))).get(texts.secretIn(one));
             return new Resolution.Made<>(value, texts.origin(one), texts.asked());
         } catch (IllegalArgumentException e) {
             return new Resolution.Failed<>(
@@ -77,11 +77,11 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
     }
 
     /** What a decoder or an enum of the application made is remembered here, and goes with the settings that use it. */
-    private T decode(String text) {
+    private DecodedValue<T> decoded(String text) {
         return type.isBuiltIn()
-                ? decoded.decode(type, text)
-                : last.updateAndGet(known -> known != null && known.isOf(text) ? known : new DecodedValue<>(type, text))
-                        .get();
+                ? decoded.of(type, text)
+                : last.updateAndGet(
+                        known -> known != null && known.isOf(text) ? known : new DecodedValue<>(type, text));
     }
 
     @Override

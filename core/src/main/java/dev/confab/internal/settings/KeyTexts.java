@@ -21,6 +21,16 @@ interface KeyTexts {
     @Nullable
     String text(String key);
 
+    /** Key and namespace of a sealed value in the {@link #text} of that key, which was read; null if it has none. */
+    default @Nullable String secretIn(String key) {
+        return null;
+    }
+
+    /** Likewise, of any text that was read. */
+    default @Nullable String firstSecret() {
+        return null;
+    }
+
     /** Whether the key comes from an environment variable without a value, which says something to texts only. */
     default boolean isEmptyVariable(String key) {
         return false;

@@ -3,6 +3,7 @@ package dev.confab.internal.settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ final class Placeholders {
     static final long READ_CHARS_MAX = 16L * RESULT_CHARS_MAX;
 
     private static final String OPEN = "${";
+    private static final Pattern ESCAPE_OR_DEFAULT = Pattern.compile("\\$\\$\\{|\\$\\{[^$}:]*+:");
 
     private final Function<String, @Nullable String> lookup;
     private final List<String> path = new ArrayList<>();
@@ -36,6 +38,11 @@ final class Placeholders {
     /** Whether there is anything to resolve; ask first, most texts have nothing. Does not allocate. */
     static boolean isIn(String text) {
         return text.indexOf(OPEN) >= 0;
+    }
+
+    /** Whether the text is changed, without an error, even if it names no key that exists. */
+    static boolean hasEscapeOrDefault(String text) {
+        return ESCAPE_OR_DEFAULT.matcher(text).find();
     }
 
     /**

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What came of making a setting's value out of the values that count. */
 sealed interface Resolution<T> {
@@ -15,14 +16,22 @@ sealed interface Resolution<T> {
     /**
      * Which keys were looked at, whether they exist or not, and below which others. In {@linkplain dev.confab.internal.state.KeyGroups#uniform
      * uniform} form. Immutable.
+     *
+     * @param fragments those of the keys that may be parts of a secret
      */
-    record Asked(Set<String> keys, Set<String> prefixes) {
+    record Asked(Set<String> keys, Set<String> prefixes, Set<String> fragments) {
 
-        static final Asked NOTHING = new Asked(Set.of(), Set.of());
+        static final Asked NOTHING = new Asked(Set.of(), Set.of(), Set.of());
 
         public Asked {
             keys = Set.copyOf(keys);
             prefixes = Set.copyOf(prefixes);
+            fragments = Set.copyOf(fragments);
+        }
+
+        /** The keys that may be shown to others. */
+        Stream<String> publicKeys() {
+            return keys.stream().filter(key -> !fragments.contains(key));
         }
 
         /** Whether one of those uniform keys was looked at, or is below one that was. */
@@ -44,14 +53,18 @@ sealed interface Resolution<T> {
         }
 
         Asked and(Asked more) {
-            if (keys.containsAll(more.keys) && prefixes.containsAll(more.prefixes)) {
+            if (keys.containsAll(more.keys)
+                    && prefixes.containsAll(more.prefixes)
+                    && fragments.containsAll(more.fragments)) {
                 return this;
             }
-            Set<String> allKeys = new HashSet<>(keys);
-            allKeys.addAll(more.keys);
-            Set<String> allPrefixes = new HashSet<>(prefixes);
-            allPrefixes.addAll(more.prefixes);
-            return new Asked(allKeys, allPrefixes);
+            return new Asked(union(keys, more.keys), union(prefixes, more.prefixes), union(fragments, more.fragments));
+        }
+
+        private static Set<String> union(Set<String> one, Set<String> other) {
+            Set<String> both = new HashSet<>(one);
+            both.addAll(other);
+            return both;
         }
     }
 

@@ -6,7 +6,10 @@ import dev.confab.model.VersionedValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +22,17 @@ import org.jspecify.annotations.Nullable;
  * @param asked what decides on what comes of the next
  * @param isWhole whether it has all that is agreed on
  * @param texts what the last attempt read, by key
+ * @param secret key and namespace of one of these that is sealed; null if none is
+ * @param unreadable makes the exception for a secret that it needs and cannot read; null if there is none
  */
 record ResolvedValue<T>(
-        Resolution<T> attempt, List<Refused> refused, Asked asked, boolean isWhole, Map<String, String> texts) {
+        Resolution<T> attempt,
+        List<Refused> refused,
+        Asked asked,
+        boolean isWhole,
+        Map<String, String> texts,
+        @Nullable String secret,
+        @Nullable Supplier<RuntimeException> unreadable) {
 
     /** After how many attempts a value is given up: each does without one layer of some keys. */
     private static final int TRIES_MAX = 100;
@@ -37,11 +48,19 @@ record ResolvedValue<T>(
     static <T> ResolvedValue<T> once(SettingDefinition<T> recipe, LayeredValues values) {
         EffectiveTexts texts = new EffectiveTexts(values);
         Resolution<T> attempt = recipe.make(texts);
-        return new ResolvedValue<>(attempt, refused(attempt, values), attempt.asked(), true, texts.read());
+        return new ResolvedValue<>(
+                attempt,
+                refused(attempt, values),
+                attempt.asked(),
+                true,
+                texts.read(),
+                texts.firstSecret(),
+                texts.secrets().failure());
     }
 
     /**
-     * Makes it without what is at fault. What this process overrides is always given up for what is agreed on.
+     * Makes it without what is at fault. What this process overrides is always given up for what is agreed on. A secret that cannot be
+     * read is never left out: a default password would take its place.
      *
      * @param isPartAllowed whether it may also do without some of what is agreed on: there is no good value that could stay
      */
@@ -49,7 +68,9 @@ record ResolvedValue<T>(
         ResolvedValue<T> resolvedValue = once(recipe, all);
         LayeredValues values = all;
         for (int tries = 1;
-                tries < TRIES_MAX && resolvedValue.attempt instanceof Resolution.Failed<T> failed;
+                tries < TRIES_MAX
+                        && resolvedValue.unreadable == null
+                        && resolvedValue.attempt instanceof Resolution.Failed<T> failed;
                 tries++) {
             LayeredValues left = values.without(failed.spoilt(), true);
             boolean isWhole = resolvedValue.isWhole;
@@ -59,6 +80,10 @@ record ResolvedValue<T>(
             }
             if (left == values) {
                 return resolvedValue;
+            }
+            Optional<String> lost = lostCiphertext(values, left);
+            if (lost.isPresent()) {
+                return resolvedValue.blockedBy(lost.get(), values);
             }
             values = left;
             resolvedValue = resolvedValue.then(once(recipe, values), isWhole);
@@ -77,10 +102,32 @@ record ResolvedValue<T>(
         return left;
     }
 
+    /** A key is also left out unread: if it has two spellings, or follows a gap in a list. */
+    private static Optional<String> lostCiphertext(LayeredValues values, LayeredValues left) {
+        if (values.namespaces().stream().noneMatch(values.state().seals()::covers)) {
+            return Optional.empty();
+        }
+        return values.values().keys().stream()
+                .filter(key -> values.isCiphertext(key) && !Objects.equals(values.value(key), left.value(key)))
+                .findFirst();
+    }
+
+    private ResolvedValue<T> blockedBy(String key, LayeredValues values) {
+        return new ResolvedValue<>(
+                attempt,
+                refused,
+                asked,
+                isWhole,
+                texts,
+                secret,
+                () -> values.failure(key).orElseThrow());
+    }
+
     private ResolvedValue<T> then(ResolvedValue<T> next, boolean isNextWhole) {
         List<Refused> all = new ArrayList<>(refused);
         next.refused.stream().filter(one -> !all.contains(one)).forEach(all::add);
-        return new ResolvedValue<>(next.attempt, all, asked.and(next.asked), isNextWhole, next.texts);
+        return new ResolvedValue<>(
+                next.attempt, all, asked.and(next.asked), isNextWhole, next.texts, next.secret, next.unreadable);
     }
 
     private static List<Refused> refused(Resolution<?> attempt, LayeredValues values) {

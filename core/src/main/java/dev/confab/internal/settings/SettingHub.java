@@ -6,6 +6,7 @@ import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.LayeredViews;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.seal.Seals;
 import dev.confab.internal.text.Log;
 import dev.confab.settings.Rejection;
 import dev.confab.settings.Setting;
@@ -221,7 +222,9 @@ public final class SettingHub implements LayeredViews.Observer {
 
     @Override
     public void onApplied(LayeredView view, Commit commit, LayeredView.Step step) {
-        if (!step.touched().isEmpty()) { // what a higher layer hides counts where that is at fault
+        if (isNewlySealed(step)) {
+            changed(bindingIndex.in(view), commit.revision(), commit.revision());
+        } else if (!step.touched().isEmpty()) { // what a higher layer hides counts where that is at fault
             changed(bindingIndex.in(view, step.touched()), commit.revision(), commit.revision());
         }
     }
@@ -236,6 +239,14 @@ public final class SettingHub implements LayeredViews.Observer {
     @Override
     public void onCandidates(LayeredView view, LayeredView.Step step) {
         changed(bindingIndex.in(view, step.touched()), 0, step.after().state().revision());
+    }
+
+    /** Values become secrets without changing. */
+    private static boolean isNewlySealed(LayeredView.Step step) {
+        Seals before = step.before().state().seals();
+        Seals after = step.after().state().seals();
+        return after.all().size() > before.all().size()
+                && step.after().namespaces().stream().anyMatch(each -> after.covers(each) && !before.covers(each));
     }
 
     private void changed(Set<Binding<?>> bindings, long from, long to) {
@@ -288,6 +299,15 @@ public final class SettingHub implements LayeredViews.Observer {
 
     void warnLate(SettingUpdater<?> updater) {
         log.warn("[{}] {} is still being made for the first time and has its default until then", node, updater);
+    }
+
+    void warnRewritten(String namespace, String key) {
+        log.warn(
+                "[{}] the sealed value of {} in {} has a placeholder with a default, or an escaped one, and settings resolve that as in any"
+                        + " value; if it is a password, each ${ in it must be written as $${",
+                node,
+                key,
+                namespace);
     }
 
     void failed(Throwable cause) {

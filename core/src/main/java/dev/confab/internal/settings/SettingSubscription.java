@@ -100,6 +100,6 @@ final class SettingSubscription<T> implements Subscription {
                 "{}: a listener failed at version={}, or its executor took no task; it stays subscribed",
                 updater,
                 updater.current().origin().version(),
-                cause);
+                updater.binding().secret() == null ? cause : WithheldException.of(cause));
     }
 }

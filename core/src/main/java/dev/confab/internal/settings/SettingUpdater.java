@@ -1,6 +1,7 @@
 package dev.confab.internal.settings;
 
 import dev.confab.internal.state.rollout.Candidates;
+import dev.confab.settings.Reading;
 import dev.confab.settings.Setting;
 import dev.confab.settings.SettingListener;
 import dev.confab.watch.Subscription;
@@ -108,6 +109,15 @@ public abstract class SettingUpdater<T> {
     /** A future that completes when the listeners were told of the value that this has once it shows the present configuration. */
     final CompletableFuture<Void> toldNewest() {
         return binding().shown().thenCompose(shown -> followers.toldNewest());
+    }
+
+    /** See {@link Setting#reading}. */
+    public final Reading<T> reading() {
+        SettingValue<T> now = current();
+        if (binding().secret() != null) {
+            SecretOrigins.add(now.origin());
+        }
+        return now.reading();
     }
 
     /** What the setting has; made now where it rests. */

@@ -41,7 +41,7 @@ public final class SettingUsage {
     public Set<String> keys(String namespace) {
         return index.reading(namespace).stream()
                 .flatMap(binding -> Stream.concat(
-                        binding.handle().asked().keys().stream(),
+                        binding.handle().asked().publicKeys(),
                         binding.keysRead().stream().map(KeyGroups::uniform)))
                 .collect(Collectors.toSet());
     }
@@ -55,7 +55,9 @@ public final class SettingUsage {
         LayeredValues values = binding.view().present();
         EffectiveTexts texts = new EffectiveTexts(values);
         String name = binding.recipe().name();
-        return binding.handle().asked().keys().stream()
+        return binding.handle()
+                .asked()
+                .publicKeys()
                 .map(key -> key.equals(KeyGroups.uniform(name)) ? name : key)
                 .filter(key -> texts.spellings(key).isEmpty() && !hasBelow(values.values(), KeyGroups.uniform(key)));
     }

@@ -112,6 +112,15 @@ public final class TypeDecoder<T> {
         return isTelling ? BindingError.cut(reason.replace(text, "(the text)")) : reason;
     }
 
+    /**
+     * The reason of a refusal of a text with a secret in it. Even the messages of the JDK quote parts of a text.
+     *
+     * @param threw the class of the exception, from {@link BindingError#threw}
+     */
+    String refusalOfSecret(String threw, String secret) {
+        return WithheldException.reason("expected " + name + (isTrusted ? "" : ", whose decoder " + threw), secret);
+    }
+
     /** Whether no code of the application runs where a text is decoded. */
     boolean isTrusted() {
         return isTrusted;

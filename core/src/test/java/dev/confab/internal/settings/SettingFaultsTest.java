@@ -259,7 +259,7 @@ final class SettingFaultsTest {
         // when
         start(() -> {
             for (int i = 0; i < 500; i++) {
-                hub.decoded().decode(TypeDecoder.of(String.class), "text " + i);
+                hub.decoded().of(TypeDecoder.of(String.class), "text " + i).get(null);
             }
             others.complete(null);
         });

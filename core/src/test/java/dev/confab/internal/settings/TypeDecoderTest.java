@@ -141,7 +141,9 @@ class TypeDecoderTest {
 
     private static void assertRefused(Decoder<Object> decoder, String message) {
         assertThatExceptionOfType(IllegalArgumentException.class)
-                .isThrownBy(() -> new DecodedValues().decode(TypeDecoder.of("zone", decoder), "x"))
+                .isThrownBy(() -> new DecodedValues()
+                        .of(TypeDecoder.of("zone", decoder), "x")
+                        .get(null))
                 .withMessage(message);
     }
 
