@@ -27,6 +27,7 @@ module dev.confab {
     requires static spring.aop;
     requires static spring.beans;
     requires static spring.boot;
+    requires static spring.boot.actuator;
     requires static spring.boot.autoconfigure;
     requires static spring.boot.health;
     requires static spring.context;

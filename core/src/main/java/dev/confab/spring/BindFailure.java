@@ -1,13 +1,16 @@
 package dev.confab.spring;
 
+import dev.confab.sealing.SealedException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.TypeMismatchException;
 import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
 import org.springframework.boot.context.properties.bind.validation.ValidationErrors;
@@ -27,19 +30,39 @@ final class BindFailure {
     private BindFailure() {}
 
     static String reason(Throwable failure) {
+        SealedException sealed = cause(failure, SealedException.class);
+        Throwable own = sealed != null ? sealed : cause(failure, SecretValueException.class);
+        return own != null ? String.valueOf(own.getMessage()) : reason(failure, ObjectError::getDefaultMessage);
+    }
+
+    /** As {@link #reason}, if a secret was bound: the message of a constraint may quote the value, so its code stands in its place. */
+    static String reasonOfSecret(Throwable failure) {
+        return reason(failure, error -> "violates " + error.getCode());
+    }
+
+    /** The same, of a failure at that name that the binder has not wrapped yet. */
+    static String reasonOfSecret(ConfigurationPropertyName name, Bindable<?> target, Throwable failure) {
+        return failure instanceof BindValidationException ? reasonOfSecret(failure) : reason(name, target, failure);
+    }
+
+    private static String reason(ConfigurationPropertyName name, Bindable<?> target, Throwable failure) {
+        if (cause(failure, UnboundConfigurationPropertiesException.class) != null) {
+            return name + ": expected only properties that it has, and lists from [0] without a gap";
+        }
+        boolean isOfAnotherType = cause(failure, ConversionException.class) != null;
+        return name + ": " + (isOfAnotherType ? expected(target.getType().toClass()) : threw(failure));
+    }
+
+    private static String reason(Throwable failure, Function<ObjectError, @Nullable String> violation) {
         BindValidationException invalid = cause(failure, BindValidationException.class);
         if (invalid != null) {
             return invalid.getValidationErrors().getAllErrors().stream()
-                    .map(BindFailure::describe)
+                    .map(error -> nameOf(error) + " " + violation.apply(error))
                     .collect(Collectors.joining("; "));
         }
         BindException bind = cause(failure, BindException.class);
-        if (bind != null && cause(bind, UnboundConfigurationPropertiesException.class) != null) {
-            return bind.getName() + ": expected only properties that it has, and lists from [0] without a gap";
-        } else if (bind != null) {
-            boolean isOfAnotherType = cause(bind, ConversionException.class) != null;
-            return bind.getName() + ": "
-                    + (isOfAnotherType ? expected(bind.getTarget().getType().toClass()) : threw(bind));
+        if (bind != null) {
+            return reason(bind.getName(), bind.getTarget(), bind);
         }
         TypeMismatchException mismatch = cause(failure, TypeMismatchException.class);
         return mismatch != null && mismatch.getRequiredType() != null
@@ -49,6 +72,10 @@ final class BindFailure {
 
     /** The properties that are at fault; empty if that is not known. */
     static Set<ConfigurationPropertyName> names(Throwable failure) {
+        SecretValueException withheld = cause(failure, SecretValueException.class);
+        if (withheld != null && !withheld.names().isEmpty()) {
+            return withheld.names();
+        }
         BindValidationException invalid = cause(failure, BindValidationException.class);
         if (invalid != null) {
             ValidationErrors errors = invalid.getValidationErrors();
@@ -69,7 +96,7 @@ final class BindFailure {
                 .toList();
     }
 
-    private static <T extends Throwable> @Nullable T cause(Throwable failure, Class<T> type) {
+    static <T extends Throwable> @Nullable T cause(Throwable failure, Class<T> type) {
         return chain(failure).stream()
                 .filter(type::isInstance)
                 .map(type::cast)
@@ -77,9 +104,8 @@ final class BindFailure {
                 .orElse(null);
     }
 
-    private static String describe(ObjectError error) {
-        String name = error instanceof FieldError field ? field.getField() : error.getObjectName();
-        return name + " " + error.getDefaultMessage();
+    private static String nameOf(ObjectError error) {
+        return error instanceof FieldError field ? field.getField() : error.getObjectName();
     }
 
     private static String expected(Class<?> type) {

@@ -59,6 +59,7 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
         this.start = new AtomicReference<>(beans.values());
         this.subscription = layers.listen(Watch.namespace().mode(Delivery.LATEST), this::onChange);
         updateNames();
+        SecretProperties.warnOfSyntax(beans.values(), Arrays.asList(names));
     }
 
     ApplicationBeans beans() {
@@ -70,9 +71,11 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
         return Objects.requireNonNullElseGet(start.getAndSet(null), beans::values);
     }
 
+    /** Never ciphertext. */
     @Override
     public @Nullable Object getProperty(String name) {
-        return values().value(name);
+        LayeredValues values = values();
+        return values.isCiphertext(name) ? new UnreadableValue(values, name) : values.value(name);
     }
 
     @Override
@@ -130,7 +133,8 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
         beans.onFailures(owner, values(), failures);
     }
 
-    private LayeredValues values() {
+    /** What the calling thread reads. */
+    LayeredValues values() {
         Revision revision = pinned.get();
         return revision == null ? beans.values() : revision.values;
     }
@@ -146,6 +150,7 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
             updateNames();
         }
         Set<String> changed = new TreeSet<>(event.keys());
+        SecretProperties.warnOfSyntax(beans.values(), changed);
         for (Consumer<Set<String>> listener : listeners) {
             try {
                 listener.accept(changed);

@@ -5,9 +5,11 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Role;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Brings changed properties to the beans of an application that has a node. {@link Live} can be injected without one too. */
 @AutoConfiguration
@@ -24,6 +26,14 @@ class LiveAutoConfiguration {
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
     static BindingRecorder confabBindingRecorder() {
         return new BindingRecorder();
+    }
+
+    @Bean
+    @ConditionalOnBean(Confab.class)
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static ConfigurationPropertiesBindHandlerAdvisor confabSecretBindAdvisor(
+            ConfigurableEnvironment environment, ConfabPropertySource source) {
+        return handler -> new SecretBindHandler(handler, new SecretProperties(environment, source));
     }
 
     @Bean

@@ -10,13 +10,16 @@ import org.springframework.core.ResolvableType;
 /**
  * Gives each injection point the {@link Live} that it asks for. These are no beans: a library that collects all beans of type
  * {@code Supplier}, as Spring Cloud Function does, must not find them. If the application has such a bean, that one is injected.
+ * A {@code @Value} passes the {@link SecretValueCheck} here.
  */
 final class LiveInjection extends ContextAnnotationAutowireCandidateResolver {
 
     private final ListableBeanFactory beans;
     private final LiveInstances instances;
+    private final SecretValueCheck secrets;
 
-    LiveInjection(ListableBeanFactory beans, LiveInstances instances) {
+    LiveInjection(ListableBeanFactory beans, LiveInstances instances, SecretValueCheck secrets) {
+        this.secrets = secrets;
         this.beans = beans;
         this.instances = instances;
     }
@@ -24,6 +27,9 @@ final class LiveInjection extends ContextAnnotationAutowireCandidateResolver {
     @Override
     public @Nullable Object getSuggestedValue(DependencyDescriptor descriptor) {
         Object suggested = super.getSuggestedValue(descriptor);
+        if (suggested instanceof String text) {
+            secrets.check(text, descriptor);
+        }
         return suggested == null && descriptor.getDependencyType() == Live.class
                 ? live(descriptor.getResolvableType())
                 : suggested;

@@ -29,7 +29,8 @@ final class LiveInstances implements BeanFactoryPostProcessor, PriorityOrdered {
 
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-        ((DefaultListableBeanFactory) beans).setAutowireCandidateResolver(new LiveInjection(beans, this));
+        SecretValueCheck secrets = new SecretValueCheck(beans, new SecretProperties(context.getEnvironment(), changes));
+        ((DefaultListableBeanFactory) beans).setAutowireCandidateResolver(new LiveInjection(beans, this, secrets));
     }
 
     /**

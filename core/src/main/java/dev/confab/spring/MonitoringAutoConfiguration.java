@@ -8,8 +8,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Shows the metrics and the health of an application's node to Spring Boot, if the application has the libraries for them. */
+/** Shows the metrics and the health of an application's node to Spring Boot, and hides its secrets there, if the application has the libraries for them. */
 @AutoConfiguration
 @ConditionalOnBean(Confab.class)
 class MonitoringAutoConfiguration {
@@ -21,6 +22,17 @@ class MonitoringAutoConfiguration {
         @Bean
         ConfabMeterBinder confabMeterBinder(Confab confab) {
             return new ConfabMeterBinder(confab);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = "org.springframework.boot.actuate.endpoint.SanitizingFunction")
+    @ConditionalOnBean(ConfabPropertySource.class)
+    static class Masking {
+
+        @Bean
+        SecretSanitizer confabSecretSanitizer(ConfigurableEnvironment environment, ConfabPropertySource source) {
+            return new SecretSanitizer(new SecretProperties(environment, source));
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -37,6 +38,10 @@ final class OptionProperties {
 
     private static final Bindable<Boolean> FLAG = Bindable.of(Boolean.class);
     private static final Bindable<Map<String, String>> LABELS = Bindable.mapOf(String.class, String.class);
+    private static final Group<IssuerProperties> TOKENS = new Group<>(
+            "tokens", "issuer", "issuers", IssuerProperties.class, IssuerProperties.NONE, IssuerProperties.NAMES);
+    private static final Group<UnsealProperties> UNSEAL = new Group<>(
+            "unseal", "prefix", "prefixes", UnsealProperties.class, UnsealProperties.NONE, UnsealProperties.NAMES);
     private static final String CLASS_PATH = "classpath:";
     private static final Log LOG = Log.of(OptionProperties.class);
 
@@ -45,6 +50,9 @@ final class OptionProperties {
     private final ConfabOptions.Builder options = ConfabOptions.builder();
     private final Identity identity;
     private @Nullable Tls tls;
+
+    /** Properties that belong together, and may be given several times. */
+    private record Group<T>(String name, String noun, String nouns, Class<T> type, T none, List<String> parts) {}
 
     /** @throws IllegalArgumentException if a value is not one that the option takes; the message names the property */
     OptionProperties(Binder binder, String application) {
@@ -106,7 +114,8 @@ final class OptionProperties {
         if (tls != null) {
             options.tls(tls);
         }
-        setTokens();
+        setEach(TOKENS, issuer -> options.tokens(issuer.toIssuer()));
+        setSealKeys();
         set("secret-file", TEXT, file -> options.secret(ClusterSecret.fromFile(Path.of(file))));
         setFlag("insecure", options::insecure);
     }
@@ -119,29 +128,43 @@ final class OptionProperties {
         tls = tls.voters(names.toArray(String[]::new));
     }
 
-    /** Bound as a list, so that a profile's issuers replace the others instead of merging with them. */
-    private void setTokens() {
-        IssuerProperties one =
-                binder.bind(PREFIX + "tokens", IssuerProperties.class).orElse(IssuerProperties.NONE);
-        List<IssuerProperties> several = binder.bind(PREFIX + "tokens", Bindable.listOf(IssuerProperties.class))
-                .orElse(List.of());
-        if (!one.equals(IssuerProperties.NONE)) {
+    /**
+     * Reads one group of properties below its name, or a list of groups. Bound as a list, so that a profile's groups replace the others
+     * instead of merging with them.
+     */
+    private <T> void setEach(Group<T> group, Consumer<T> option) {
+        String name = group.name();
+        T one = binder.bind(PREFIX + name, group.type()).orElse(group.none());
+        List<T> several =
+                binder.bind(PREFIX + name, Bindable.listOf(group.type())).orElse(List.of());
+        if (!one.equals(group.none())) {
             if (!several.isEmpty()) {
-                throw new IllegalArgumentException(PREFIX
-                        + "tokens must be one issuer or a list of issuers, was both; move the one into the list");
+                throw new IllegalArgumentException(PREFIX + name + " must be one " + group.noun() + " or a list of "
+                        + group.nouns() + ", was both; move the one into the list");
             }
-            addIssuer("tokens", one);
-        } else if (several.isEmpty() && binder.bind(PREFIX + "tokens", TEXT).isBound()) {
-            read.add(ConfigurationPropertyName.of(PREFIX + "tokens"));
+            add(name, group, () -> option.accept(one));
+        } else if (several.isEmpty() && binder.bind(PREFIX + name, TEXT).isBound()) {
+            read.add(ConfigurationPropertyName.of(PREFIX + name));
         }
         for (int i = 0; i < several.size(); i++) {
-            addIssuer("tokens[" + i + "]", several.get(i));
+            T each = several.get(i);
+            add(name + "[" + i + "]", group, () -> option.accept(each));
         }
     }
 
-    private void addIssuer(String name, IssuerProperties issuer) {
-        IssuerProperties.NAMES.forEach(part -> read.add(ConfigurationPropertyName.of(PREFIX + name + "." + part)));
-        apply(name, () -> options.tokens(issuer.toIssuer()));
+    private void add(String name, Group<?> group, Runnable option) {
+        group.parts().forEach(part -> read.add(ConfigurationPropertyName.of(PREFIX + name + "." + part)));
+        apply(name, option);
+    }
+
+    /** Spring Boot would print the value that it cannot bind, which may be a private key. */
+    private void setSealKeys() {
+        try {
+            setEach(UNSEAL, unseal -> unseal.addTo(options));
+        } catch (BindException e) {
+            throw new IllegalArgumentException(
+                    PREFIX + "unseal must have a prefix and keys, or be a list of such; " + BindFailure.reason(e));
+        }
     }
 
     private void setDisk() {

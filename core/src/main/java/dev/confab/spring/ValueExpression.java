@@ -55,7 +55,12 @@ record ValueExpression(String text) implements PropertyReader {
     }
 
     private Stream<ConfigurationPropertyName> lookups(PropertySnapshot properties) {
-        return LOOKUP.matcher(code(properties)).results().map(found -> ChangedProperties.nameOf(found.group(1)));
+        return lookupsIn(code(properties)).map(ChangedProperties::nameOf);
+    }
+
+    /** The names that an expression looks up in the environment. */
+    static Stream<String> lookupsIn(String code) {
+        return LOOKUP.matcher(code).results().map(found -> found.group(1));
     }
 
     /** Spring resolves placeholders first, so the value of a property may be an expression too. */

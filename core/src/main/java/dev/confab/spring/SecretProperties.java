@@ -1,0 +1,121 @@
+package dev.confab.spring;
+
+import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.settings.BeanRejections;
+import dev.confab.internal.state.KeyGroups;
+import dev.confab.internal.text.Log;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.origin.PropertySourceOrigin;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.PropertySource;
+import org.springframework.util.PropertyPlaceholderHelper;
+
+/**
+ * Finds the sealed value behind a property of any source, also through placeholders. Each method returns its key and namespace, for a
+ * message. Thread-safe.
+ */
+final class SecretProperties {
+
+    private static final PropertyPlaceholderHelper PLACEHOLDERS =
+            new PropertyPlaceholderHelper("${", "}", ":", '\\', true);
+
+    /** What Spring changes without an error: an expression, an escape, a placeholder with a default. */
+    private static final Pattern REWRITTEN = Pattern.compile("#\\{|\\\\\\$\\{|\\$\\{[^$}:]*+:");
+
+    private static final Log LOG = Log.of(SecretProperties.class);
+
+    private final ConfigurableEnvironment environment;
+    private final @Nullable ConfabPropertySource source;
+
+    /** @param source if it is not a {@link ConfabPropertySource}, there are no secrets */
+    SecretProperties(ConfigurableEnvironment environment, @Nullable Object source) {
+        this.environment = environment;
+        this.source = source instanceof ConfabPropertySource own ? own : null;
+    }
+
+    /** A generated password may have Spring's syntax by chance, and nobody sees what became of it. */
+    static void warnOfSyntax(LayeredValues values, Collection<String> keys) {
+        List<String> found = keys.stream()
+                .filter(key -> values.sealedNamespaceOf(key) != null
+                        && REWRITTEN.matcher(String.valueOf(values.value(key))).find())
+                .toList();
+        if (!found.isEmpty()) {
+            LOG.warn(
+                    "the sealed values of {} have an expression, a placeholder with a default or an escaped one, and Spring resolves"
+                            + " that as in any property; if one is a password, choose one without #{ and ${",
+                    BeanRejections.listed(found));
+        }
+    }
+
+    /** Of that name in any spelling, whether or not a higher source hides it. */
+    Optional<String> named(String name) {
+        if (!isAnySealed()) {
+            return Optional.empty();
+        }
+        return values().values().spellings(KeyGroups.uniform(name)).stream()
+                .flatMap(key -> ofKey(key).stream())
+                .findFirst();
+    }
+
+    Optional<String> in(@Nullable ConfigurationProperty property) {
+        if (property == null || !isAnySealed()) {
+            return Optional.empty();
+        }
+        Optional<String> own = property.getOrigin() instanceof PropertySourceOrigin origin
+                        && origin.getPropertySource().getName().equals(ConfabPropertySource.NAME)
+                ? ofKey(origin.getPropertyName())
+                : Optional.empty();
+        return own.or(() -> behind(property.getValue()));
+    }
+
+    /** Behind the placeholders of that value. */
+    Optional<String> behind(@Nullable Object value) {
+        if (!(value instanceof String text) || !text.contains("${") || !isAnySealed()) {
+            return Optional.empty();
+        }
+        List<String> found = new ArrayList<>();
+        try {
+            PLACEHOLDERS.replacePlaceholders(text, name -> {
+                named(name).ifPresent(found::add);
+                return found.isEmpty() ? text(name) : "";
+            });
+        } catch (RuntimeException e) {
+            // Spring's own resolution ends at the same place, so it gets no other secret.
+        }
+        return found.stream().findFirst();
+    }
+
+    /** Of the property that Spring resolves that name to. */
+    Optional<String> of(String name) {
+        return behind("${" + name + "}");
+    }
+
+    private @Nullable String text(String name) {
+        for (PropertySource<?> each : environment.getPropertySources()) {
+            Object value = each.getProperty(name);
+            if (value != null) {
+                return value.toString();
+            }
+        }
+        return null;
+    }
+
+    private Optional<String> ofKey(String key) {
+        return Optional.ofNullable(values().sealedNamespaceOf(key)).map(namespace -> key + " in " + namespace);
+    }
+
+    private boolean isAnySealed() {
+        return source != null && !values().state().seals().isEmpty();
+    }
+
+    private LayeredValues values() {
+        return Objects.requireNonNull(source).values();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.confab.spring;
+
+import dev.confab.internal.settings.WithheldException;
+import java.util.Set;
+import org.springframework.beans.FatalBeanException;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/** Takes the place of a failure to bind or inject a sealed value. The messages of Spring, converters and validators quote the value. */
+final class SecretValueException extends FatalBeanException {
+
+    private static final long serialVersionUID = 1L;
+
+    private final transient Set<ConfigurationPropertyName> names;
+
+    /**
+     * @param reason what was expected, without any message of the original
+     * @param secret key and namespace of the sealed value
+     */
+    SecretValueException(Throwable original, String reason, String secret) {
+        super(WithheldException.reason(reason, secret), WithheldException.of(original));
+        this.names = BindFailure.names(original);
+    }
+
+    /** See {@link BindFailure#names}. */
+    Set<ConfigurationPropertyName> names() {
+        return names;
+    }
+}
