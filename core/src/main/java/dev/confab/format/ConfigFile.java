@@ -1,6 +1,8 @@
 package dev.confab.format;
 
 import dev.confab.internal.format.FileText;
+import dev.confab.internal.format.SourceText;
+import dev.confab.internal.replica.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,8 +12,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
-/** Reads configuration files from disk. Thread-safe; every method blocks on the disk. */
+/** Reads and edits configuration files. Thread-safe; methods that take a path block on the disk. */
 public final class ConfigFile {
 
     private ConfigFile() {}
@@ -75,6 +78,40 @@ public final class ConfigFile {
     }
 
     /**
+     * Returns the bytes of a file with other values, for instance {@linkplain dev.confab.sealing.PublicSealKey#seal sealed} ones. The
+     * documents of all profiles are changed. Comments, order, encoding and keys such as {@code spring.config.activate.on-profile} stay.
+     *
+     * @param name the name of the file in messages
+     * @param replacement is given each key and its value, and returns the new value, or the same to leave it as it is written
+     * @throws ConfigFormatException if the bytes are not of that format, the result passes a limit, or a value has no place of its own:
+     *     with YAML's anchors and merge keys, an empty map or list, {@code name[]=a,b}, a repeated key or a key alone
+     */
+    public static byte[] replaceValues(
+            String name, byte[] bytes, ConfigFormat format, BinaryOperator<String> replacement) {
+        SourceText source = SourceText.of(name, FileText.decode(name, bytes), FormatLimits.DEFAULTS);
+        String text = format.replaceValues(source, replacement);
+        if (text.equals(source.text())) {
+            return bytes.clone();
+        }
+        byte[] replaced = FileText.encodeLike(bytes, text);
+        requireSize(name + " with its new values", replaced.length, source.limits());
+        return replaced;
+    }
+
+    /**
+     * Replaces a file whole or not at all. A symbolic link is followed, and the file keeps its permissions.
+     *
+     * @throws UncheckedIOException if it cannot be written, or is a device or a pipe
+     */
+    public static void write(Path file, byte[] bytes) {
+        try {
+            DurableFile.replaceUserFile(file, out -> out.write(bytes));
+        } catch (IOException e) {
+            throw new UncheckedIOException("file must be writable, was " + file + " (" + e + ")", e);
+        }
+    }
+
+    /**
      * The bytes of {@code file}.
      *
      * @throws ConfigFormatException if there are more than {@link FormatLimits#fileBytesMax}
@@ -85,15 +122,18 @@ public final class ConfigFile {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(limits.fileBytesMax() + 1);
             if (bytes.length > limits.fileBytesMax()) {
-                throw new ConfigFormatException(
-                        name,
-                        null,
-                        "expected at most " + limits.fileBytesMax() + " bytes (fileBytesMax), found "
-                                + Math.max(bytes.length, Files.size(file)));
+                requireSize(name, Math.max(bytes.length, Files.size(file)), limits);
             }
             return bytes;
         } catch (IOException e) {
             throw new UncheckedIOException("file must be readable, was " + file.toAbsolutePath() + " (" + e + ")", e);
+        }
+    }
+
+    private static void requireSize(String name, long bytes, FormatLimits limits) {
+        if (bytes > limits.fileBytesMax()) {
+            throw new ConfigFormatException(
+                    name, null, "expected at most " + limits.fileBytesMax() + " bytes (fileBytesMax), found " + bytes);
         }
     }
 }

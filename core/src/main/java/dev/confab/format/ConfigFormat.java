@@ -11,8 +11,10 @@ import dev.confab.internal.format.SourceText;
 import dev.confab.internal.format.SpringKeys;
 import dev.confab.internal.format.Surrogates;
 import dev.confab.internal.format.Unflattener;
+import dev.confab.internal.format.ValueReplacer;
 import dev.confab.internal.format.YamlReader;
 import dev.confab.internal.format.YamlWriter;
+import dev.confab.internal.text.Escapes;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +23,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.UnaryOperator;
 
 /**
  * A way to write configuration down. Reading gives keys in file order; a document counts if its
@@ -120,6 +124,13 @@ public enum ConfigFormat {
     Set<String> profiles(String sourceName, String text, FormatLimits limits) {
         requireLibrary();
         return Collections.unmodifiableSet(ProfileFilter.named(documents(SourceText.of(sourceName, text, limits))));
+    }
+
+    /** See {@link ConfigFile#replaceValues}. */
+    String replaceValues(SourceText source, BinaryOperator<String> replacement) {
+        requireLibrary();
+        UnaryOperator<String> spelling = this == PROPERTIES ? PropertiesWriter::value : Escapes::json;
+        return ValueReplacer.replace(source, this::documents, spelling, replacement);
     }
 
     /**

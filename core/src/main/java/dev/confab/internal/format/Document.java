@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The flat keys of one document, in file order. A key with two values is refused, and so are two spellings of one key ({@code maxSize} and
@@ -16,6 +17,10 @@ public final class Document {
     private final SourceText source;
     private final Map<String, Scalar> values = new LinkedHashMap<>();
     private final Map<String, String> spellings = new HashMap<>();
+    private @Nullable Shortcut shortcut;
+
+    /** A notation by which values and their places in the text are not one to one. */
+    private record Shortcut(Position at, String what) {}
 
     Document(SourceText source) {
         this.source = source;
@@ -27,10 +32,27 @@ public final class Document {
         if (before != null && !before.text().equals(value.text())) {
             throw source.failure(value.at(), "expected each key once, found " + key + " again");
         }
+        if (before != null) {
+            noteShortcut(key, value.at(), "the key " + key + " again");
+        }
         String other = spellings.putIfAbsent(KeyGroups.uniform(key), key);
         if (other != null && differsInSeparators(key, other)) {
             throw source.failure(
                     value.at(), "expected one spelling of each key, found " + key + " besides " + other + " above");
+        }
+    }
+
+    /** Remembers the first notation that keeps values from being replaced one by one. The value of a directive is never replaced. */
+    void noteShortcut(String key, Position at, String what) {
+        if (shortcut == null && !SpringKeys.isDirective(key)) {
+            shortcut = new Shortcut(at, what);
+        }
+    }
+
+    void requireValuesAtTheirKeys() {
+        if (shortcut != null) {
+            throw source.failure(
+                    shortcut.at(), "expected each key to be written once with its own value, found " + shortcut.what());
         }
     }
 

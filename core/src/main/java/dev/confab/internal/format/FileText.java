@@ -6,6 +6,7 @@ import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 
@@ -30,7 +31,7 @@ public final class FileText {
 
     /** @throws ConfigFormatException if the bytes are no text, with the place of the first that is none */
     public static String decode(String name, byte[] bytes) {
-        Charset charset = marked(bytes, 4, marked(bytes, 2, StandardCharsets.UTF_8));
+        Charset charset = charset(bytes);
         boolean isUtf8 = charset.equals(StandardCharsets.UTF_8);
         if (isUtf8 && bytes.length > 1 && (bytes[0] == 0 || bytes[1] == 0)) {
             throw failure(
@@ -46,6 +47,18 @@ public final class FileText {
                 name,
                 Position.of(text.toString(), text.length()),
                 "expected " + charset + ", found bytes that are none here; save it as UTF-8");
+    }
+
+    /** Returns the bytes of a text in the encoding of another file, with a byte order mark if that has one. */
+    public static byte[] encodeLike(byte[] other, String text) {
+        Charset charset = charset(other);
+        byte[] mark = "\uFEFF".getBytes(charset);
+        boolean isMarked = Arrays.equals(other, 0, Math.min(mark.length, other.length), mark, 0, mark.length);
+        return (isMarked ? "\uFEFF" + text : text).getBytes(charset);
+    }
+
+    private static Charset charset(byte[] bytes) {
+        return marked(bytes, 4, marked(bytes, 2, StandardCharsets.UTF_8));
     }
 
     private static ConfigFormatException failure(String name, Position at, String reason) {

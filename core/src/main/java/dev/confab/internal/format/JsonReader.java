@@ -93,7 +93,12 @@ public final class JsonReader {
             return sequence(at);
         }
         budget.key(at);
-        return token == JsonToken.VALUE_NULL ? new Scalar("", at) : source.scalar(parser.getString(), at);
+        int start = (int) parser.currentTokenLocation().getCharOffset();
+        String text = parser.getString();
+        int end = token == JsonToken.VALUE_STRING
+                ? (int) parser.currentLocation().getCharOffset()
+                : start + text.length();
+        return source.scalar(token == JsonToken.VALUE_NULL ? "" : text, at, new Span(start, end));
     }
 
     private Mapping mapping(Position at) {

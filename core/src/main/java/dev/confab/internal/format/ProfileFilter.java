@@ -109,7 +109,7 @@ public final class ProfileFilter {
                         "expected all configuration in this file, found " + key
                                 + "; remove it and import the other file by itself");
             }
-            if (!SpringKeys.isCondition(key) && !SpringKeys.isAboutProfiles(key)) {
+            if (!SpringKeys.isDirective(key)) {
                 configuration.put(key, value);
             }
         });

@@ -14,6 +14,7 @@ final class PropertiesLines {
     private int line = 1;
     private int lineStart;
     private int indent;
+    private boolean hasSeparator;
 
     PropertiesLines(SourceText source) {
         this.source = source;
@@ -61,20 +62,25 @@ final class PropertiesLines {
             read(key);
         }
         skipGap();
-        if (!isEnd() && (peek() == '=' || peek() == ':')) {
+        hasSeparator = !isEnd() && (peek() == '=' || peek() == ':');
+        if (hasSeparator) {
             index++;
             skipGap();
         }
         return key;
     }
 
-    /** Reads the rest of the logical line and moves to the next. */
+    /** Whether {@code =} or {@code :} followed the last key. */
+    boolean hasSeparator() {
+        return hasSeparator;
+    }
+
+    /** Reads the rest of the logical line, up to its line break. */
     PropertiesText value() {
         PropertiesText value = new PropertiesText();
         while (!isLineEnd()) {
             read(value);
         }
-        lineBreak();
         return value;
     }
 
@@ -84,6 +90,11 @@ final class PropertiesLines {
 
     char peek() {
         return isEnd() ? END : text.charAt(index);
+    }
+
+    /** The index of the next character. */
+    int index() {
+        return index;
     }
 
     Position at() {

@@ -100,13 +100,16 @@ public final class PropertiesReader {
         Position at = lines.at();
         PropertiesText key = lines.key();
         if (key.isEmpty() && lines.isLineEnd()) {
-            lines.value(); // a blank line
+            lines.skip(); // a blank line
             return;
         }
         if (key.isEmpty()) {
             throw source.failure(at, "expected a key, found none before the separator");
         }
+        int start = lines.index();
         PropertiesText value = lines.value();
+        Span span = value.isEmpty() && !lines.hasSeparator() ? null : new Span(start, lines.index());
+        lines.skip();
         key.endsWithOneOf(CodePoint.FALSE_SPACES)
                 .or(() -> value.endsWithOneOf(CodePoint.NO_BREAK_SPACES))
                 .ifPresent(found -> {
@@ -121,23 +124,24 @@ public final class PropertiesReader {
         if (key.endsWithPlain("[]")) {
             putList(key.text().substring(0, key.text().length() - 2), value, at);
         } else {
-            put(key.text(), value.text(), at);
+            put(key.text(), value.text(), at, span);
         }
     }
 
     private void putList(String name, PropertiesText value, Position at) {
         int index = 0;
         for (String element : value.splitAtPlainCommas()) {
-            put(name + "[" + index++ + "]", element, at);
+            put(name + "[" + index++ + "]", element, at, null);
         }
+        document.noteShortcut(name, at, "a list in one line; write " + name + "[0]=, " + name + "[1]= and so on");
     }
 
-    private void put(String key, String value, Position at) {
+    private void put(String key, String value, Position at, @Nullable Span span) {
         budget.key(at);
         joint = lostSeparator;
         if (joint != null && document.values().containsKey(key)) {
             throw separatesNothing(joint);
         }
-        document.put(source.wellFormed(key, at), source.scalar(value, at));
+        document.put(source.wellFormed(key, at), source.scalar(value, at, span));
     }
 }

@@ -21,6 +21,13 @@ public final class PropertiesWriter {
         return out.toString();
     }
 
+    /** Returns a value as it stands after the separator. */
+    public static String value(String value) {
+        StringBuilder out = new StringBuilder();
+        appendValue(out, value);
+        return out.toString();
+    }
+
     private static void appendKey(StringBuilder out, String key) {
         int listMark = key.endsWith("[]") ? key.length() - 2 : -1;
         for (int i = 0; i < key.length(); i++) {

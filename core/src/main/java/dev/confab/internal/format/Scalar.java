@@ -1,4 +1,15 @@
 package dev.confab.internal.format;
 
-/** A value as written, and where. Immutable. */
-record Scalar(String text, Position at) implements Tree {}
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value as written, and where. Immutable.
+ *
+ * @param span null if the file has no place for another value, as with an empty list
+ */
+record Scalar(String text, Position at, @Nullable Span span) implements Tree {
+
+    Scalar(String text, Position at) {
+        this(text, at, null);
+    }
+}

@@ -29,6 +29,11 @@ public final class SpringKeys {
         return isIn(canonical, ACTIVATE) || canonical.equals(LEGACY) || canonical.equals(LEGACY + "[0]");
     }
 
+    /** Whether {@code key} tells how to read the file, and so is no configuration. */
+    static boolean isDirective(String key) {
+        return isCondition(key) || isAboutProfiles(key) || isIn(key, IMPORT);
+    }
+
     /** Whether {@code key} says which profiles are active. */
     static boolean isAboutProfiles(String key) {
         String canonical = canonical(key);

@@ -20,9 +20,16 @@ final class YamlEvents {
     private static final Pattern FALSE_INDENTATION =
             Pattern.compile(String.format(Locale.ROOT, "[ \\t]*[%s]", CodePoint.FALSE_SPACES));
 
+    private static final Pattern UNQUOTED_SEALED_TEXT = Pattern.compile("[\\s\\[,]\\{sealed:1:[0-9a-f]{16}}");
+
     private final SourceText source;
     private final Iterator<Event> events;
     private Position last = Position.START;
+
+    /** The last place that was converted: the engine counts code points, and a span counts chars. */
+    private int codePoint;
+
+    private int index;
 
     YamlEvents(SourceText source) {
         this.source = source;
@@ -43,6 +50,7 @@ final class YamlEvents {
             String context = e.getContext() == null ? "" : ", " + e.getContext();
             Position at = mark.map(YamlEvents::at).orElse(last);
             requireIndentation(at);
+            requireQuotes(at);
             throw source.failure(at, expected(e.getProblem()) + context);
         } catch (ReaderException e) {
             // The engine counts code points here; a text without supplementary characters is the common case.
@@ -74,6 +82,33 @@ final class YamlEvents {
             }
             line++;
         }
+    }
+
+    /** A sealed text begins with a brace, so without quotes it is a map followed by a word. */
+    private void requireQuotes(Position at) {
+        String line = source.text().lines().skip(at.line() - 1L).findFirst().orElse("");
+        Matcher matcher = UNQUOTED_SEALED_TEXT.matcher(line);
+        if (matcher.find()) {
+            throw source.failure(
+                    new Position(at.line(), line.codePointCount(0, matcher.start()) + 2),
+                    "expected quotes around a sealed text, found none; write \"{sealed:...\"");
+        }
+    }
+
+    /** The span of a scalar, without the line breaks that end a block. */
+    Span span(Event scalar) {
+        int start = index(scalar.getStartMark().orElseThrow());
+        int end = index(scalar.getEndMark().orElseThrow());
+        while (end > start && " \t\r\n".indexOf(source.text().charAt(end - 1)) >= 0) {
+            end--;
+        }
+        return new Span(start, end);
+    }
+
+    private int index(Mark mark) {
+        index = source.text().offsetByCodePoints(index, mark.getIndex() - codePoint);
+        codePoint = mark.getIndex();
+        return index;
     }
 
     static Position at(Event event) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
@@ -27,6 +28,9 @@ public final class YamlReader {
     private final Budget budget;
     private final Map<String, Tree> anchors = new HashMap<>();
 
+    /** The first anchor or merge key of the document. */
+    private @Nullable Position shortcut;
+
     private YamlReader(SourceText source) {
         this.source = source;
         this.events = new YamlEvents(source);
@@ -44,15 +48,35 @@ public final class YamlReader {
             Event root = events.next();
             budget.document(YamlEvents.at(root));
             anchors.clear();
+            shortcut = null;
             Tree tree = tree(root);
             if (tree instanceof Mapping mapping) {
-                documents.add(Flattener.flatten(source, mapping));
+                documents.add(document(mapping));
             } else if (!isNothing(tree)) {
                 throw source.failure(YamlEvents.at(root), "expected a map at the top of the document, found none");
             }
             events.next();
         }
         return documents;
+    }
+
+    private Document document(Mapping mapping) {
+        Document document = Flattener.flatten(source, mapping);
+        if (shortcut != null) {
+            document.noteShortcut(
+                    "", shortcut, "an anchor or a merge key; write the values out, or quote one that begins with &");
+        }
+        return document;
+    }
+
+    /** Returns the next event inside a document. */
+    private Event next() {
+        Event event = events.next();
+        boolean hasAnchor = event instanceof NodeEvent node && node.getAnchor().isPresent();
+        if (shortcut == null && (hasAnchor || YamlTags.isMerge(event))) {
+            shortcut = YamlEvents.at(event);
+        }
+        return event;
     }
 
     private static boolean isNothing(Tree tree) {
@@ -71,7 +95,7 @@ public final class YamlReader {
         Tree tree;
         if (event instanceof ScalarEvent scalar) {
             budget.key(at);
-            tree = source.scalar(YamlTags.text(source, scalar), at);
+            tree = source.scalar(YamlTags.text(source, scalar), at, events.span(scalar));
         } else {
             tree = collection((CollectionStartEvent) event, at);
         }
@@ -86,7 +110,9 @@ public final class YamlReader {
         String name = alias.getAlias().getValue();
         Tree target = anchors.get(name);
         if (target == null) {
-            throw source.failure(at, "expected an anchor &" + name + " that is complete above, found none");
+            throw source.failure(
+                    at,
+                    "expected an anchor that is complete above, found none for this alias; quote a value that begins with *");
         }
         return target;
     }
@@ -101,7 +127,7 @@ public final class YamlReader {
 
     private Sequence sequence(Position at) {
         List<Tree> elements = new ArrayList<>();
-        for (Event event = events.next(); event.getEventId() != ID.SequenceEnd; event = events.next()) {
+        for (Event event = next(); event.getEventId() != ID.SequenceEnd; event = next()) {
             elements.add(tree(event));
         }
         if (elements.isEmpty()) {
@@ -113,16 +139,16 @@ public final class YamlReader {
     private Mapping mapping(Position at) {
         Map<String, Tree> entries = new LinkedHashMap<>();
         Set<String> own = new HashSet<>();
-        for (Event key = events.next(); key.getEventId() != ID.MappingEnd; key = events.next()) {
+        for (Event key = next(); key.getEventId() != ID.MappingEnd; key = next()) {
             if (YamlTags.isMerge(key)) {
-                merge(entries, events.next());
+                merge(entries, next());
                 continue;
             }
             String name = name(key);
             if (!own.add(name)) {
                 throw source.failure(YamlEvents.at(key), "expected each key once, found " + name + " again");
             }
-            entries.put(name, tree(events.next()));
+            entries.put(name, tree(next()));
         }
         if (entries.isEmpty()) {
             budget.key(at);

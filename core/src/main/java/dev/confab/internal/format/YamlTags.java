@@ -79,6 +79,8 @@ final class YamlTags {
     }
 
     private static ConfigFormatException unknown(SourceText source, Event event, String tag) {
-        return source.failure(YamlEvents.at(event), "expected text, a number, a map or a list, found the tag " + tag);
+        // Any other may be a password that lacks its quotes.
+        String found = tag.startsWith(PREFIX) ? "the tag " + tag : "a tag; quote a value that begins with !";
+        return source.failure(YamlEvents.at(event), "expected text, a number, a map or a list, found " + found);
     }
 }
