@@ -48,6 +48,10 @@
       <artifactId>json-schema</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
     </dependency>
@@ -103,6 +107,7 @@
             <testInclude>dev/confab/testing/TestAuthority.java</testInclude>
             <testInclude>dev/confab/testing/TestCluster.java</testInclude>
             <testInclude>dev/confab/testing/TestIssuer.java</testInclude>
+            <testInclude>dev/confab/testing/TestSealKey.java</testInclude>
           </testIncludes>
         </configuration>
       </plugin>
@@ -160,6 +165,18 @@
                     <exclude>META-INF/spring*</exclude>
                     <exclude>META-INF/spring/**</exclude>
                   </excludes>
+                </filter>
+                <filter>
+                  <!-- HPKE needs only the lightweight API. That leaves out the provider, and the signatures, which do not fit this jar. -->
+                  <artifact>org.bouncycastle:bcprov-jdk18on</artifact>
+                  <includes>
+                    <include>org/bouncycastle/asn1/**</include>
+                    <include>org/bouncycastle/crypto/**</include>
+                    <include>org/bouncycastle/internal/**</include>
+                    <include>org/bouncycastle/math/**</include>
+                    <include>org/bouncycastle/util/**</include>
+                    <include>META-INF/versions/*/org/bouncycastle/util/**</include>
+                  </includes>
                 </filter>
               </filters>
               <transformers>

@@ -14,6 +14,11 @@ final class BackupCommand extends ClusterCommand {
     private Path file = Path.of("");
 
     @Override
+    boolean isDecrypting() {
+        return false;
+    }
+
+    @Override
     Report run(Confab confab) {
         awaitHistory(confab);
         long revision = confab.backup(file);

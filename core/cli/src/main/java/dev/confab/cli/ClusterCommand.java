@@ -14,10 +14,17 @@ abstract class ClusterCommand extends ProgramCommand {
     /** Reads what must be right before anything is sent. */
     void beforeJoining() {}
 
+    /** Whether its node gets the keys of {@code --key-file}. */
+    boolean isDecrypting() {
+        return true;
+    }
+
     @Override
     public final Integer call() {
         beforeJoining();
-        return program().connection().use(confab -> {
+        Connection connection =
+                isDecrypting() ? program().decryptingConnection() : program().connection();
+        return connection.use(confab -> {
             warnOfUnknownNamespaces(confab);
             Report report = run(confab);
             program().print(report);

@@ -42,6 +42,8 @@ final class CommandTree {
         commands.put("watch", WatchCommand::new);
         commands.put("status", StatusCommand::new);
         commands.put("access", AccessCommand::new);
+        commands.put("seal", SealCommand::new);
+        commands.put("sealing", SealingCommand::new);
         commands.put("backup", BackupCommand::new);
         commands.put("restore", RestoreCommand::new);
         commands.put("recover", RecoverCommand::new);
@@ -87,11 +89,16 @@ final class CommandTree {
             if (first.equals("--token") || first.startsWith("--token=")) {
                 return "there is no option --token, since ps would show it: give --token-file FILE or CONFAB_TOKEN";
             }
+            Object command = failure.getCommandLine().getCommand();
+            if (command instanceof SealCommand) { // the argument may be the secret
+                return "an argument or option is unknown; a value is never an argument, since ps would show it";
+            }
             if (unmatched.isUnknownOption()) {
                 return "there is no option " + first + ", and before a value that begins so must be --";
             }
             boolean isCommand = failure.getCommandLine().getParent() == null
-                    || failure.getCommandLine().getCommand() instanceof AccessCommand;
+                    || command instanceof AccessCommand
+                    || command instanceof SealingCommand;
             return isCommand ? "there is no command " + first : first + " is one argument too many";
         }
         return String.valueOf(failure.getMessage());

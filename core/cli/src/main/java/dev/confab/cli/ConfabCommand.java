@@ -4,6 +4,7 @@ import dev.confab.internal.text.Escapes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
@@ -30,6 +31,7 @@ final class ConfabCommand {
 
     private final Console console;
     private final Map<String, String> environment;
+    private @Nullable KeyFiles keyFiles;
 
     @Mixin
     private ConnectionOptions connectionOptions = new ConnectionOptions();
@@ -98,6 +100,21 @@ final class ConfabCommand {
     /** @throws IllegalArgumentException if it is not said where the cluster is, or how to be let in */
     Connection connection() {
         return Connection.of(settings(), timeout());
+    }
+
+    /** As {@link #connection}, with the user's private keys. A node takes them at its start, so another one first finds their prefixes. */
+    Connection decryptingConnection() {
+        KeyFiles files = keyFiles();
+        return files.keys().isEmpty()
+                ? connection()
+                : Connection.of(settings(), timeout(), connection().use(confab -> files.fit(confab, timeout())));
+    }
+
+    KeyFiles keyFiles() {
+        if (keyFiles == null) {
+            keyFiles = KeyFiles.read(connectionOptions.keyFiles(settings()));
+        }
+        return keyFiles;
     }
 
     void complain(String text) {

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -31,7 +31,13 @@ record Connection(ConfabOptions options, List<String> seeds, Duration timeout) {
 
     /** @throws IllegalArgumentException if the settings are not enough or do not fit together */
     static Connection of(ConnectionSettings settings, Duration timeout) {
+        return of(settings, timeout, List.of());
+    }
+
+    /** As the other, for a node with those private keys. */
+    static Connection of(ConnectionSettings settings, Duration timeout, List<KeyFiles.Fit> keys) {
         ConfabOptions.Builder options = access(settings).node(nodeName()).label(LABEL, LABEL_VALUE);
+        keys.forEach(fit -> options.unseal(fit.prefix(), fit.key()));
         return new Connection(options.writeDeadline(timeout).build(), settings.seeds(), timeout);
     }
 
@@ -105,13 +111,13 @@ record Connection(ConfabOptions options, List<String> seeds, Duration timeout) {
      *
      * @throws NotJoinedException if the cluster did not let it in
      */
-    int use(ToIntFunction<Confab> task) {
+    <T> T use(Function<Confab, T> task) {
         Confab confab = Confab.start(options);
         Thread leave = new Thread(confab::close, "confab-leave");
         Runtime.getRuntime().addShutdownHook(leave);
         try (confab) {
             awaitReady(confab);
-            return task.applyAsInt(confab);
+            return task.apply(confab);
         } finally {
             forget(leave);
         }

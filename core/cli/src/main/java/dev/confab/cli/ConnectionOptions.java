@@ -2,7 +2,11 @@ package dev.confab.cli;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -82,6 +86,8 @@ final class ConnectionOptions {
             description = "The cluster's secret, if it has one.")
     private @Nullable String secretFile;
 
+    private final Set<Path> keyFiles = new LinkedHashSet<>();
+
     @Option(
             names = "--insecure",
             scope = ScopeType.INHERIT,
@@ -95,6 +101,28 @@ final class ConnectionOptions {
             converter = DurationConverter.class,
             description = "How long to wait for the cluster: 500ms, 30s, 2m; 10s by default.")
     private Duration timeout = Duration.ofSeconds(10);
+
+    /** A method, because the parser starts a field's list anew after the name of a command. */
+    @Option(
+            names = "--key-file",
+            paramLabel = "PEM",
+            scope = ScopeType.INHERIT,
+            description = "A private key that decrypts sealed values; may be repeated.")
+    void addKeyFiles(@Nullable List<Path> files) {
+        if (files != null) {
+            keyFiles.addAll(files);
+        }
+    }
+
+    /** Those of the command line, else those that the environment or the file lists with commas. */
+    List<Path> keyFiles(ConnectionSettings settings) {
+        return !keyFiles.isEmpty()
+                ? List.copyOf(keyFiles)
+                : settings.find("key-file").stream()
+                        .flatMap(names -> Stream.of(names.strip().split("\\s*,\\s*")))
+                        .map(Path::of)
+                        .toList();
+    }
 
     /** All of it, completed by the environment and a file. */
     ConnectionSettings settings(Map<String, String> environment) {

@@ -3,7 +3,6 @@ package dev.confab.cli;
 import dev.confab.history.Comparison;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
-import dev.confab.internal.text.SecretNames;
 import dev.confab.schema.Violation;
 import java.util.Collection;
 import java.util.List;
@@ -41,17 +40,13 @@ final class Differences {
 
     private static Map<String, Object> change(Comparison comparison, String key) {
         Comparison.Values changed = comparison.changed().get(key);
+        Secrets secrets = comparison.isSealed() ? Secrets.ALL : Secrets.GUESSED;
         return changed == null
-                ? change(
+                ? secrets.change(
                         key,
                         Optional.ofNullable(comparison.removed().get(key)),
                         Optional.ofNullable(comparison.added().get(key)))
-                : change(key, Optional.of(changed.before()), Optional.of(changed.after()));
-    }
-
-    /** The value as text output shows it: without what looks like a password. */
-    static String shown(String key, String value) {
-        return Passwords.shown(key, value);
+                : secrets.change(key, Optional.of(changed.before()), Optional.of(changed.after()));
     }
 
     /** The violation as text output shows it: the schema itself hides fewer secrets. */
@@ -63,30 +58,6 @@ final class Differences {
                 violation.key(),
                 violation.rule(),
                 violation.expected(),
-                isWord ? came : shown(violation.key(), came));
-    }
-
-    /** The value as JSON output has it: whole, unless its key is called like a secret. */
-    static String inJson(String key, String value) {
-        return SecretNames.isSecret(key) ? HIDDEN : value;
-    }
-
-    /** What became of a key, as one object. */
-    static Map<String, Object> change(String key, Optional<String> before, Optional<String> after) {
-        return Json.object(
-                "key",
-                key,
-                "before",
-                before.map(value -> inJson(key, value)),
-                "after",
-                after.map(value -> inJson(key, value)),
-                "hidden",
-                SecretNames.isSecret(key) ? true : null);
-    }
-
-    /** What became of a key, in words: {@code timeout: 300ms -> 500ms}. */
-    static String sentence(String key, Optional<String> before, Optional<String> after) {
-        return key + ": " + before.map(value -> shown(key, value) + " -> ").orElse("")
-                + after.map(value -> shown(key, value)).orElse("(removed)");
+                isWord ? came : Failure.withCommands(Passwords.shown(violation.key(), came)));
     }
 }

@@ -38,12 +38,12 @@ final class ExplainCommand extends ClusterCommand {
     Report run(Confab confab) {
         LayeredMap layers =
                 namespace.equals(LayeredMap.GLOBAL) ? confab.layered() : confab.layered(namespace.split("/", -1));
-        Report report = key == null ? all(layers) : one(confab, layers, key);
+        Report report = key == null ? all(confab, layers) : one(confab, layers, key);
         return report.with("", Json.object("namespace", namespace, "layers", layers.namespaces()))
                 .with(RolloutNotices.of(confab, layers.namespaces()));
     }
 
-    private static Report all(LayeredMap layers) {
+    private static Report all(Confab confab, LayeredMap layers) {
         Table table = new Table("KEY", "VALUE", "FROM", "OVERRIDES");
         List<Map<String, Object>> values = new ArrayList<>();
         for (String name : layers.toMap().keySet()) {
@@ -53,8 +53,9 @@ final class ExplainCommand extends ClusterCommand {
                         .map(Held::layer)
                         .filter(layer -> !layer.equals(held.layer()))
                         .toList();
-                table.row(name, Differences.shown(name, held.value()), held.layer(), String.join(", ", overridden));
-                Map<String, Object> json = json(name, held);
+                Secrets secrets = Secrets.of(confab, held.layer());
+                table.row(name, secrets.shown(name, held.value()), held.layer(), String.join(", ", overridden));
+                Map<String, Object> json = json(name, held, secrets);
                 json.put("overrides", overridden);
                 values.add(json);
             });
@@ -78,9 +79,10 @@ final class ExplainCommand extends ClusterCommand {
         for (Held held : explanation.layers()) {
             boolean isUsed = explanation.effective().map(Held::layer).equals(Optional.of(held.layer()));
             Optional<PastCommit> commit = commit(confab, name, held);
+            Secrets secrets = Secrets.of(confab, held.layer());
             table.row(
                     held.layer(),
-                    Differences.shown(name, held.value()),
+                    secrets.shown(name, held.value()),
                     isUsed ? "yes" : "no",
                     held.revision(),
                     commit.map(past ->
@@ -88,7 +90,7 @@ final class ExplainCommand extends ClusterCommand {
                             .orElse("?"),
                     commit.map(PastCommit::author).orElse("?"),
                     commit.map(PastCommit::reason).orElse(""));
-            Map<String, Object> json = json(name, held);
+            Map<String, Object> json = json(name, held, secrets);
             json.putAll(Json.object(
                     "used", isUsed,
                     "time", commit.map(PastCommit::time),
@@ -121,9 +123,9 @@ final class ExplainCommand extends ClusterCommand {
                 .findFirst();
     }
 
-    private static Map<String, Object> json(String name, Held held) {
+    private static Map<String, Object> json(String name, Held held, Secrets secrets) {
         Map<String, Object> json = Json.object("key", name, "layer", held.layer(), "revision", held.revision());
-        json.putAll(ShownValue.json(name, held.value()));
+        json.putAll(secrets.value(name, held.value()));
         return json;
     }
 }

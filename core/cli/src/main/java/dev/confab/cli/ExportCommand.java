@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Writes a namespace as a file that import reads, secrets in the clear.",
+        description = "Writes a namespace as a file that import reads, secrets in the clear unless they are sealed.",
         footer = {"", "Example:", "  confab export prod/acme/orders orders.yml"})
 final class ExportCommand extends ClusterCommand {
 
@@ -34,6 +34,11 @@ final class ExportCommand extends ClusterCommand {
     }
 
     @Override
+    boolean isDecrypting() {
+        return false;
+    }
+
+    @Override
     Report run(Confab confab) {
         if (!isKnown(confab, namespace)) {
             throw new RefusedException(unknown(namespace) + "; nothing was exported");
@@ -41,6 +46,9 @@ final class ExportCommand extends ClusterCommand {
         ConfigMap map = confab.map(namespace);
         if (map.size() == 0) {
             program().warn("all keys of " + namespace + " were removed, so the export is empty");
+        }
+        if (map.isSealed() && !map.toMap().values().stream().allMatch(Secrets.ALL::isSealed)) {
+            program().warn("the export has values that are still plaintext; confab sealing reseal encrypts them");
         }
         program().print(export(map).with(RolloutNotices.of(confab, List.of(namespace))));
         Console console = program().console();

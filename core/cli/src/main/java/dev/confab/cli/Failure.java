@@ -49,12 +49,22 @@ final class Failure {
                     + "); if it is not ASCII, set LC_ALL=C.UTF-8";
         }
         String message = failure.getMessage();
-        return message == null ? failure.toString() : message;
+        return message == null ? failure.toString() : withCommands(message);
     }
 
     /** For what the library says about the command's own node. */
     static String withOptionNames(String problem) {
         return problem.replace("Tls.voters(...)", "--tls-voters").replace("voters(...)", "--tls-voters");
+    }
+
+    /** For what the library says about sealed values. */
+    static String withCommands(String message) {
+        return message.replaceAll(
+                        "(start the|use a|reseal on a) node with unseal\\(\\.{3}\\) and that key",
+                        "give it with --key-file")
+                .replace("this node lacks", "this command lacks")
+                .replace("unchecked with force()", "unchecked with --force")
+                .replace("call reseal() again", "repeat the command");
     }
 
     private static String denial(PermissionDeniedException denied) {

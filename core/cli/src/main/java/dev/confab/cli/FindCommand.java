@@ -29,6 +29,8 @@ final class FindCommand extends ClusterCommand {
     @Option(names = "--values", description = "Search only values.")
     private boolean isForValues;
 
+    private int unsearched;
+
     @Override
     Report run(Confab confab) {
         List<String> namespaces =
@@ -36,14 +38,20 @@ final class FindCommand extends ClusterCommand {
         Table table = new Table("NAMESPACE", "KEY", "VALUE");
         List<Map<String, Object>> found = new ArrayList<>();
         for (String namespace : namespaces) {
+            Secrets secrets = Secrets.of(confab, namespace);
             confab.map(namespace).toMap().forEach((key, value) -> {
-                if (matches(key, value)) {
-                    table.row(namespace, key, Differences.shown(key, value));
+                boolean isSealed = secrets.isSealed(value);
+                unsearched += isSealed ? 1 : 0;
+                if ((isSearchingKeys() && isInKey(key)) || (isSearchingValues() && !isSealed && isIn(value))) {
+                    table.row(namespace, key, secrets.shown(key, value));
                     Map<String, Object> json = Json.object("namespace", namespace, "key", key);
-                    json.putAll(ShownValue.json(key, value));
+                    json.putAll(secrets.value(key, value));
                     found.add(json);
                 }
             });
+        }
+        if (unsearched > 0 && isSearchingValues()) {
+            program().warn(unsearched + " sealed values were not searched; that needs --key-file");
         }
         if (path != null && namespaces.isEmpty()) {
             program().warn("there is no namespace at or below " + path + " (confab get lists the namespaces)");
@@ -58,9 +66,12 @@ final class FindCommand extends ClusterCommand {
         return path == null || (namespace + "/").startsWith(path.endsWith("/") ? path : path + "/");
     }
 
-    private boolean matches(String key, String value) {
-        boolean isForBoth = isForKeys == isForValues;
-        return ((isForBoth || isForKeys) && isInKey(key)) || ((isForBoth || isForValues) && isIn(value));
+    private boolean isSearchingKeys() {
+        return isForKeys || !isForValues;
+    }
+
+    private boolean isSearchingValues() {
+        return isForValues || !isForKeys;
     }
 
     private boolean isInKey(String key) {

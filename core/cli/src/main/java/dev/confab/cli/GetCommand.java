@@ -4,11 +4,12 @@ import dev.confab.Confab;
 import dev.confab.ConfigMap;
 import dev.confab.history.Comparison;
 import dev.confab.internal.text.Escapes;
-import dev.confab.internal.text.SecretNames;
 import dev.confab.model.VersionedValue;
 import dev.confab.rollout.RolloutStatus;
+import dev.confab.sealing.PublicSealKey;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -37,7 +38,7 @@ final class GetCommand extends ClusterCommand {
                 .forEach(rollout -> program()
                         .complain("some may have another value: " + Escapes.line(rollout.toString())
                                 + "; see confab rollout show " + rollout.id()));
-        return key == null ? keys(map) : value(map, key);
+        return key == null ? keys(map, Secrets.of(confab, namespace)) : value(map, key);
     }
 
     private boolean hasCandidate(RolloutStatus rollout) {
@@ -59,20 +60,42 @@ final class GetCommand extends ClusterCommand {
         return Report.done(table.toString(), Json.object("namespaces", all));
     }
 
-    private static Report keys(ConfigMap map) {
+    private static Report keys(ConfigMap map, Secrets secrets) {
         Table table = new Table("KEY", "VALUE");
         Map<String, String> values = new TreeMap<>(map.toMap());
-        values.forEach((key, value) -> table.row(key, Differences.shown(key, value)));
-        values.replaceAll(Differences::inJson);
-        List<String> hidden =
-                values.keySet().stream().filter(SecretNames::isSecret).toList();
-        return Report.done(table.toString(), Json.object("namespace", map.name(), "values", values, "hidden", hidden));
+        values.forEach((key, value) -> table.row(key, secrets.shown(key, value)));
+        values.replaceAll(secrets::inJson);
+        return Report.done(
+                table.toString(),
+                Json.object(
+                        "namespace",
+                        map.name(),
+                        "values",
+                        values,
+                        "hidden",
+                        values.keySet().stream().filter(secrets::isHiddenInJson).toList(),
+                        "sealed",
+                        secrets == Secrets.ALL ? true : null));
     }
 
-    private static Report value(ConfigMap map, String key) {
-        return map.versioned(key)
-                .map(found -> Report.done(found.value() + "\n", json(map, key, found)))
-                .orElseThrow(() -> new RefusedException(map.name() + " has no key " + key));
+    private Report value(ConfigMap map, String key) {
+        VersionedValue found =
+                map.versioned(key).orElseThrow(() -> new RefusedException(map.name() + " has no key " + key));
+        Map<String, Object> json = json(map, key, found);
+        Optional<String> keyId = map.isSealed() ? PublicSealKey.idOf(found.value()) : Optional.empty();
+        if (keyId.isEmpty()) {
+            return Report.done(found.value() + "\n", json);
+        }
+        json.remove("value"); // a script must find nothing that it could take for the value
+        json.putAll(Json.object("sealed", true, "keyId", keyId));
+        program().complain(Escapes.line(key + " of " + map.name() + " is sealed " + obstacle(keyId.get())));
+        return new Report(ExitCode.REFUSED, "", "", json);
+    }
+
+    private String obstacle(String keyId) {
+        return program().keyFiles().find(keyId).isPresent()
+                ? "for another namespace or key, or is damaged; write the value again"
+                : "to the key " + keyId + "; give it with --key-file";
     }
 
     private static Map<String, Object> json(ConfigMap map, String key, VersionedValue found) {

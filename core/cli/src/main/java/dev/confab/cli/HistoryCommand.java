@@ -48,9 +48,7 @@ final class HistoryCommand extends ClusterCommand {
         HistoryRange range = HistoryRange.last(last);
         List<Map<String, Object>> commits = namespace == null
                 ? confab.audit(range).entries().stream().map(this::entry).toList()
-                : page(confab.map(namespace), range).commits().stream()
-                        .map(this::commit)
-                        .toList();
+                : commits(page(confab.map(namespace), range), Secrets.of(confab, namespace));
         return Report.done(table.toString(), Json.object("commits", commits));
     }
 
@@ -58,12 +56,16 @@ final class HistoryCommand extends ClusterCommand {
         return key == null ? map.history(range) : map.history(key, range);
     }
 
-    private Map<String, Object> commit(PastCommit commit) {
+    private List<Map<String, Object>> commits(HistoryPage page, Secrets secrets) {
+        return page.commits().stream().map(commit -> commit(commit, secrets)).toList();
+    }
+
+    private Map<String, Object> commit(PastCommit commit, Secrets secrets) {
         List<String> sentences = new ArrayList<>();
         List<Map<String, Object>> changes = new ArrayList<>();
         commit.changes().forEach(step -> {
-            sentences.add(Differences.sentence(step.key(), step.oldValue(), step.newValue()));
-            changes.add(Differences.change(step.key(), step.oldValue(), step.newValue()));
+            sentences.add(secrets.sentence(step.key(), step.oldValue(), step.newValue()));
+            changes.add(secrets.change(step.key(), step.oldValue(), step.newValue()));
         });
         String undone = commit.rolledBackBy().isPresent()
                 ? " (undone by " + commit.rolledBackBy().getAsLong() + ")"
@@ -91,7 +93,7 @@ final class HistoryCommand extends ClusterCommand {
             json.putAll(
                     change.what().equals(GRANT)
                             ? Json.object("key", change.key(), "before", change.before(), "after", change.after())
-                            : Differences.change(change.key(), change.before(), change.after()));
+                            : Secrets.GUESSED.change(change.key(), change.before(), change.after()));
             changes.add(json);
         });
         rows(entry.revision(), entry.time(), entry.author(), entry.reason(), sentences);
@@ -110,9 +112,12 @@ final class HistoryCommand extends ClusterCommand {
             return "grant on " + change.namespace() + " for " + change.key() + step(change, "none");
         } else if (change.what().equals("access-mode")) {
             return "access mode" + step(change, AccessMode.OFF.name());
+        } else if (change.what().equals("seal")) {
+            return "key of " + change.namespace() + step(change, "none");
         }
         String what = change.what().equals("value") ? "" : change.what() + " ";
-        return what + change.namespace() + " " + Differences.sentence(change.key(), change.before(), change.after());
+        return what + change.namespace() + " "
+                + Secrets.GUESSED.sentence(change.key(), change.before(), change.after());
     }
 
     private static String step(AuditChange change, String absent) {

@@ -88,10 +88,11 @@ final class ImportCommand extends WriteCommand {
     /** What takes the place of all must not be empty: the file may have been cut off. */
     private Map<String, String> read() {
         byte[] bytes = TextInput.bytes(file, program().console().in());
-        Map<String, String> values = ConfigFile.parse(
-                file.toString(), bytes, format(), FormatLimits.DEFAULTS, profiles.toArray(String[]::new));
+        ConfigFormat its = TextInput.format(file, format);
+        Map<String, String> values =
+                ConfigFile.parse(file.toString(), bytes, its, FormatLimits.DEFAULTS, profiles.toArray(String[]::new));
         if (!profiles.isEmpty()) {
-            warnOfUnknownProfiles(ConfigFile.profiles(file.toString(), bytes, format(), FormatLimits.DEFAULTS));
+            warnOfUnknownProfiles(ConfigFile.profiles(file.toString(), bytes, its, FormatLimits.DEFAULTS));
         }
         if (values.isEmpty()) {
             throw new RefusedException(
@@ -108,15 +109,6 @@ final class ImportCommand extends WriteCommand {
                     && values.containsKey(expiry.key())) {
                 program().warn(expiry.key() + " has a temporary value; the import makes the file's value permanent");
             }
-        }
-    }
-
-    private ConfigFormat format() {
-        try {
-            return format == null ? ConfigFormat.of(file) : format;
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "the format of " + TextInput.name(file) + " is unknown: give --format properties, yaml or json", e);
         }
     }
 

@@ -16,13 +16,18 @@ final class PendingCommand extends ClusterCommand {
     @Override
     Report run(Confab confab) {
         Table table = new Table("ID", "DUE", "AUTHOR", "REASON", "CHANGE");
-        List<Map<String, Object>> all =
-                confab.pending().stream().map(pending -> row(table, pending)).toList();
+        List<Map<String, Object>> all = confab.pending().stream()
+                .map(pending -> row(table, pending, secrets(confab, pending)))
+                .toList();
         return Report.done(table.toString(), Json.object("pending", all));
     }
 
-    private static Map<String, Object> row(Table table, Pending pending) {
-        String shown = String.join(", ", changes(pending, Differences::shown));
+    private static Secrets secrets(Confab confab, Pending pending) {
+        return pending instanceof Pending.Expiry expiry ? Secrets.of(confab, expiry.namespace()) : Secrets.GUESSED;
+    }
+
+    private static Map<String, Object> row(Table table, Pending pending, Secrets secrets) {
+        String shown = String.join(", ", changes(pending, secrets::shown));
         table.row(pending.id(), pending.due(), pending.author(), pending.reason(), shown);
         return Json.object(
                 "id", pending.id(),
@@ -31,7 +36,7 @@ final class PendingCommand extends ClusterCommand {
                 "author", pending.author(),
                 "node", pending.node(),
                 "reason", pending.reason(),
-                "changes", changes(pending, Differences::inJson));
+                "changes", changes(pending, secrets::inJson));
     }
 
     private static List<String> changes(Pending pending, BinaryOperator<String> mask) {

@@ -7,6 +7,8 @@ import dev.confab.RollbackPreview;
 import dev.confab.history.Comparison;
 import dev.confab.rollout.RolloutStatus;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * What a write would do at one revision. Immutable.
@@ -18,7 +20,7 @@ record Plan(String namespace, long revision, List<Comparison> differences, Rollo
     /** Returns the plan of a dry run in that namespace, or throws what the write would fail with. */
     static Plan of(Confab confab, String namespace, DryRun dryRun) {
         List<Comparison> differences = dryRun.differences().entrySet().stream()
-                .map(entry -> named(entry.getValue().from(), entry.getKey(), entry.getValue()))
+                .map(entry -> titled(entry.getKey(), entry.getValue()))
                 .toList();
         return new Plan(namespace, dryRun.revision(), differences, rollouts(confab, namespace, dryRun));
     }
@@ -45,12 +47,26 @@ record Plan(String namespace, long revision, List<Comparison> differences, Rollo
     private List<Comparison> changes() {
         return differences.stream()
                 .filter(difference -> !difference.isEmpty())
-                .map(difference -> named("", "", difference))
+                .map(difference -> difference.isSealed() ? withoutNewValues(difference) : named("", "", difference))
                 .toList();
+    }
+
+    /** Each dry run encrypts the same new values to other texts. */
+    private static Comparison withoutNewValues(Comparison difference) {
+        SortedMap<String, String> added = new TreeMap<>(difference.added());
+        added.replaceAll((key, value) -> "");
+        SortedMap<String, Comparison.Values> changed = new TreeMap<>(difference.changed());
+        changed.replaceAll((key, values) -> new Comparison.Values(values.before(), ""));
+        return new Comparison("", "", added, changed, difference.removed());
     }
 
     private List<String> aborted() {
         return rollouts.aborted().stream().map(RolloutStatus::id).toList();
+    }
+
+    /** A copy of a sealed comparison would show its values. */
+    private static Comparison titled(String to, Comparison difference) {
+        return difference.isSealed() ? difference : named(difference.from(), to, difference);
     }
 
     private static Comparison named(String from, String to, Comparison difference) {

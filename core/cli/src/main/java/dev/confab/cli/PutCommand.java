@@ -31,7 +31,11 @@ final class PutCommand extends WriteCommand {
     @Parameters(index = "1", paramLabel = "KEY")
     private String key = "";
 
-    @Parameters(index = "2", arity = "0..1", paramLabel = "VALUE")
+    @Parameters(
+            index = "2",
+            arity = "0..1",
+            paramLabel = "VALUE",
+            description = "Under a sealed prefix, leave it out to be asked for it.")
     private @Nullable String value;
 
     @Option(
@@ -102,6 +106,9 @@ final class PutCommand extends WriteCommand {
                 program().warn(TextInput.name(file) + " is empty, so the value is the empty text");
             }
             return text;
+        }
+        if (value == null && confab.map(namespace).isSealed()) {
+            return program().console().askSecret(key);
         }
         throw new IllegalArgumentException("a value must be given, or --file with the file that has it, not both;"
                 + " put -- before a value that looks like an option");

@@ -86,6 +86,6 @@ final class SchemaCommand extends ClusterCommand {
             return false;
         }
         boolean hasValues = keyRule.defaultValue().isPresent() || rule.text().contains("one-of=");
-        return hasValues && !Differences.shown(rule.target(), rule.text()).equals(rule.text());
+        return hasValues && !Secrets.GUESSED.shown(rule.target(), rule.text()).equals(rule.text());
     }
 }

@@ -31,6 +31,11 @@ final class StatusCommand extends ClusterCommand {
     private boolean isChecking;
 
     @Override
+    boolean isDecrypting() {
+        return false;
+    }
+
+    @Override
     Report run(Confab confab) {
         awaitWord(confab);
         ClusterReport cluster = await(confab.inspect());

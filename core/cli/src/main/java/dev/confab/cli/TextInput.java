@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.format.ConfigFormat;
 import dev.confab.format.FormatLimits;
 import dev.confab.model.Limit;
 import java.io.ByteArrayOutputStream;
@@ -51,13 +52,27 @@ final class TextInput {
         });
     }
 
+    /** Returns the given format, or else that of the file's ending. */
+    static ConfigFormat format(Path file, @Nullable ConfigFormat given) {
+        try {
+            return given == null ? ConfigFormat.of(file) : given;
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "the format of " + name(file) + " is unknown: give --format properties, yaml or json", e);
+        }
+    }
+
+    static boolean isStandardInput(Path file) {
+        return file.equals(STANDARD_INPUT);
+    }
+
     static String name(Path file) {
-        return file.equals(STANDARD_INPUT) ? "standard input" : file.toString();
+        return isStandardInput(file) ? "standard input" : file.toString();
     }
 
     /** Beyond {@code sizeMax} it asks before each further piece, which doubles the size. */
     private static byte[] read(Path file, InputStream in, int sizeMax, IntConsumer requireSize) {
-        try (InputStream opened = file.equals(STANDARD_INPUT) ? null : Files.newInputStream(file)) {
+        try (InputStream opened = isStandardInput(file) ? null : Files.newInputStream(file)) {
             InputStream source = opened == null ? in : opened;
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             for (int wanted = sizeMax + 1; ; wanted *= 2) {

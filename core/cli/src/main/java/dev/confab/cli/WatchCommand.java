@@ -39,7 +39,10 @@ final class WatchCommand extends ClusterCommand {
     @Override
     Report run(Confab confab) {
         Watch watch = key == null ? Watch.namespace() : Watch.key(key);
-        confab.map(namespace).listen(watch, event -> event.changes().forEach(change -> tell(event, change)));
+        confab.map(namespace)
+                .listen(
+                        watch,
+                        event -> event.changes().forEach(change -> tell(event, change, Secrets.of(confab, namespace))));
         followConnection(confab);
         end.join();
         return Report.NOTHING;
@@ -62,31 +65,32 @@ final class WatchCommand extends ClusterCommand {
         }
     }
 
-    private void tell(WatchEvent event, KeyChange change) {
+    private void tell(WatchEvent event, KeyChange change, Secrets secrets) {
         if (end.isDone()) {
             return;
         }
         PrintStream out = program().console().out();
-        out.print((program().isJson() ? Json.write(json(event, change)) : line(event, change)) + "\n");
+        out.print(
+                (program().isJson() ? Json.write(json(event, change, secrets)) : line(event, change, secrets)) + "\n");
         if (--count == 0 || out.checkError()) { // nobody reads any more
             end.complete(null);
         }
     }
 
-    private static String line(WatchEvent event, KeyChange change) {
+    private static String line(WatchEvent event, KeyChange change, Secrets secrets) {
         String reason = event.reason().isEmpty() ? "" : " (" + event.reason() + ")";
         return Escapes.cell(event.revision() + " " + event.time().truncatedTo(ChronoUnit.SECONDS) + " "
-                + event.author() + " " + Differences.sentence(change.key(), change.oldValue(), change.newValue())
+                + event.author() + " " + secrets.sentence(change.key(), change.oldValue(), change.newValue())
                 + reason);
     }
 
-    private static Map<String, Object> json(WatchEvent event, KeyChange change) {
+    private static Map<String, Object> json(WatchEvent event, KeyChange change, Secrets secrets) {
         Map<String, Object> json = Json.object(
                 "revision", event.revision(),
                 "time", event.time(),
                 "author", event.author(),
                 "reason", event.reason());
-        json.putAll(Differences.change(change.key(), change.oldValue(), change.newValue()));
+        json.putAll(secrets.change(change.key(), change.oldValue(), change.newValue()));
         return json;
     }
 }

@@ -7,6 +7,7 @@ import dev.confab.ConfigSchema;
 import dev.confab.Rollback;
 import dev.confab.Rollout;
 import dev.confab.RolloutControl;
+import dev.confab.Sealing;
 import dev.confab.Transaction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -49,6 +50,10 @@ final class WriteOptions {
 
     Access access(Author author) {
         return named(author).access().because(reason);
+    }
+
+    Sealing sealing(Author author, String prefix) {
+        return named(author).sealing(prefix).because(reason);
     }
 
     private Author named(Author author) {

@@ -16,6 +16,7 @@ import dev.confab.rollout.Step;
 import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestCluster;
 import dev.confab.testing.TestIssuer;
+import dev.confab.testing.TestSealKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ final class AccessCommandsTest {
 
     /** The commands that send no write: all others must be in {@link #shouldCarryTheTokenInEveryCommandThatWrites}. */
     private static final String READING = "get,explain,find,export,history,diff,rollout,rollout show,schema,pending,"
-            + "watch,status,backup,restore,recover,access,access explain,access denials,access whoami";
+            + "watch,status,backup,restore,recover,access,access explain,access denials,access whoami,seal,sealing";
 
     @TempDir
     static Path home;
@@ -105,6 +106,10 @@ final class AccessCommandsTest {
         Stream.of("promote", "demote", "transfer-leadership").forEach(name -> writing.put(name, "node-0"));
         Stream.of("observe", "enforce", "off").forEach(mode -> writing.put("access " + mode, "--json"));
         writing.putAll(Map.of("access grant", "user:nobody all WRITE", "access revoke", "group:ops --everything"));
+        TestSealKey.generate().writePublic(home.resolve("a.pub"));
+        voter.map("all/sealed").put("a", "1").join();
+        voter.sealing("all/sealed").to(TestSealKey.generate().publicKey()).join();
+        writing.putAll(Map.of("sealing set", "all/sealed ~/a.pub --yes", "sealing reseal", "all/sealed --yes"));
 
         // then
         Console console = Console.ofProcess();
@@ -119,7 +124,7 @@ final class AccessCommandsTest {
             Ended ended = run(nobody, command + " " + arguments);
             assertThat(ended.err())
                     .as(command)
-                    .containsPattern("with: confab access grant user:nobody (all (WRITE|SCHEMA)|\\S+ ADMIN)\n");
+                    .containsPattern("with: confab access grant user:nobody (all\\S* (WRITE|SCHEMA)|\\S+ ADMIN)\n");
             assertThat(ended.exitCode()).as(command).isOne();
         });
     }

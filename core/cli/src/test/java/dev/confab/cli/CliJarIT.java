@@ -3,6 +3,7 @@ package dev.confab.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.testing.TestSealKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -64,6 +65,28 @@ class CliJarIT {
             assertThat(exitCode(imported)).isZero();
             assertThat(file[1]).contains(shop.map("jar/two").get("a.b").orElseThrow());
         }
+    }
+
+    @Test
+    void shouldEncryptAndDecrypt() throws Exception {
+        // given
+        TestSealKey key = TestSealKey.generate();
+        shop.node().sealing("jar-sealed").to(key.publicKey()).join();
+        Path value = Files.writeString(home.resolve("value"), "s3cret\n");
+        Path publicKey = key.writePublic(home.resolve("a.pub"));
+
+        // when
+        Process seal = start("seal", "jar-sealed", "a", "--file=" + value, "--public-key=" + publicKey);
+        String sealed = new String(seal.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        shop.map("jar-sealed").put("a", sealed.strip()).join();
+        Process get = start("get", "jar-sealed", "a", "--key-file=" + key.writePrivate(home.resolve("a.key")));
+
+        // then
+        assertThat(sealed).startsWith("{sealed:1:");
+        assertThat(get.getInputStream().readAllBytes())
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo("s3cret\n");
+        assertThat(exitCode(get)).isZero();
     }
 
     @Test

@@ -28,6 +28,8 @@ class HelpTest {
                 "watch",
                 "status",
                 "access",
+                "seal",
+                "sealing",
                 "backup",
                 "explain",
                 "find",

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Scanner;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -154,11 +155,13 @@ final class ShopCluster implements BeforeAllCallback {
     private static Ended run(InputStream in, boolean isTerminal, Map<String, String> environment, String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Scanner typed = new Scanner(in, StandardCharsets.UTF_8);
         Console console = new Console(
                 in,
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
-                isTerminal);
+                isTerminal,
+                prompt -> typed.hasNextLine() ? typed.nextLine() : "");
         int exitCode = ConfabCommand.run(console, environment, arguments);
         return new Ended(exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }

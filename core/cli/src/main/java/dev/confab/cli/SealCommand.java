@@ -1,0 +1,134 @@
+package dev.confab.cli;
+
+import dev.confab.Confab;
+import dev.confab.format.ConfigFile;
+import dev.confab.format.ConfigFormat;
+import dev.confab.format.ConfigFormatException;
+import dev.confab.sealing.PublicSealKey;
+import java.nio.file.Path;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        description =
+                "Encrypts a value, or all values in a file, for a sealed namespace. Writes nothing to the cluster.",
+        footer = {
+            "",
+            "Examples:",
+            "  confab seal prod/acme/orders db.password",
+            "  confab seal prod/acme/orders tls.key --file server.key --public-key acme.pub",
+            "  confab seal prod/acme/orders --values secrets.yml --public-key acme.pub"
+        })
+final class SealCommand extends ProgramCommand {
+
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Where the values will be; they open only there.")
+    private String namespace = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "KEY",
+            description = "Asks for its value, and prints it sealed.")
+    private @Nullable String key;
+
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "Where the value of KEY is, - for standard input; one line break at its end is dropped.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--values",
+            paramLabel = "FILE",
+            description =
+                    "Properties, YAML or JSON, whose values are replaced in the file; - for standard input and output.")
+    private @Nullable Path values;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "Of --values: ${COMPLETION-CANDIDATES}; by the file's ending by default.")
+    private @Nullable ConfigFormat format;
+
+    @Option(
+            names = "--public-key",
+            paramLabel = "PEM",
+            description = "Seal to this key without a cluster; by default to the cluster's present key.")
+    private @Nullable Path publicKey;
+
+    @Override
+    public Integer call() {
+        if ((key == null) == (values == null) || (values != null && file != null)) {
+            throw new IllegalArgumentException(
+                    "give a KEY to seal one value, or --values FILE to seal all values in a file, not both");
+        }
+        if (values != null && TextInput.isStandardInput(values) && program().isJson()) {
+            throw new IllegalArgumentException("--values - prints the sealed file, so leave out --json");
+        }
+        PublicSealKey sealTo = publicKey != null
+                ? PublicSealKey.pem(publicKey)
+                : program().connection().use(this::presentKey);
+        Sealer sealer = new Sealer(namespace, sealTo, program().keyFiles(), program()::warn);
+        Report report = values != null ? sealFile(sealer, values) : sealValue(sealer, String.valueOf(key));
+        program().print(report.with("", Json.object("namespace", namespace, "keyId", sealTo.id())));
+        return report.exitCode();
+    }
+
+    private PublicSealKey presentKey(Confab confab) {
+        if (!ClusterCommand.isKnown(confab, namespace)) {
+            program().warn(ClusterCommand.unknown(namespace));
+        }
+        return SealingCommand.presentKey(confab, namespace);
+    }
+
+    private Report sealValue(Sealer sealer, String name) {
+        String sealed = sealer.seal(name, value(name));
+        sealer.requireAllSealed();
+        return Report.done(sealed + "\n", Json.object("key", name, "sealedText", sealed));
+    }
+
+    private String value(String name) {
+        Console console = program().console();
+        if (file == null) {
+            return console.askSecret(name);
+        }
+        String text = TextInput.value(file, console.in(), size -> {
+            throw new RefusedException("the value of " + name + " has " + size + " bytes or more, which is too large"
+                    + " to seal; make it smaller or split it");
+        });
+        if (text.indexOf('\0') >= 0) {
+            throw new IllegalArgumentException("a value must be UTF-8 text, " + TextInput.name(file)
+                    + " has zero bytes, as UTF-16 does; save it as UTF-8, or binary data as Base64");
+        }
+        if (text.isEmpty()) { // as after a failed command in a pipe
+            program().warn(TextInput.name(file) + " is empty, so the value is the empty text");
+        }
+        return text;
+    }
+
+    private Report sealFile(Sealer sealer, Path source) {
+        byte[] after = sealedBytes(sealer, source, TextInput.format(source, format));
+        sealer.requireAllSealed();
+        if (TextInput.isStandardInput(source)) {
+            program().console().out().writeBytes(after);
+            return Report.NOTHING;
+        }
+        if (sealer.hasChanged()) {
+            ConfigFile.write(source, after);
+        }
+        return sealer.report(source);
+    }
+
+    private byte[] sealedBytes(Sealer sealer, Path source, ConfigFormat its) {
+        byte[] bytes = TextInput.bytes(source, program().console().in());
+        BinaryOperator<String> seal = its == ConfigFormat.PROPERTIES ? sealer::sealProperty : sealer::seal;
+        try {
+            return ConfigFile.replaceValues(TextInput.name(source), bytes, its, seal);
+        } catch (ConfigFormatException e) {
+            throw new RefusedException(Failure.message(e).replace("nothing was imported", "nothing was sealed"));
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package dev.confab.cli;
+
+import dev.confab.Confab;
+import dev.confab.ConfigMap;
+import dev.confab.sealing.PublicSealKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+
+@Command(
+        description = "Lists the prefixes whose values are encrypted, and their keys. Seals, rotates and reseals.",
+        subcommands = {SealingSetCommand.class, SealingResealCommand.class},
+        footer = {"", "Example:", "  confab sealing"})
+final class SealingCommand extends ClusterCommand {
+
+    /** The namespaces at and below a prefix. */
+    static Stream<ConfigMap> maps(Confab confab, String prefix) {
+        return confab.namespaces().stream()
+                .filter(namespace -> GrantScope.covers(prefix, namespace))
+                .map(confab::map);
+    }
+
+    /** @throws RefusedException if the namespace is under no sealed prefix */
+    static PublicSealKey presentKey(Confab confab, String namespace) {
+        return confab.sealedPrefixes().entrySet().stream()
+                .filter(seal -> GrantScope.covers(seal.getKey(), namespace))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElseThrow(() -> new RefusedException(namespace
+                        + " is under no sealed prefix; confab sealing lists them, and confab sealing set seals one"));
+    }
+
+    /** It counts the stored texts. */
+    @Override
+    boolean isDecrypting() {
+        return false;
+    }
+
+    @Override
+    Report run(Confab confab) {
+        Table table = new Table("PREFIX", "KEY", "SEALED", "PLAINTEXT", "ON OLD KEYS");
+        List<Map<String, Object>> prefixes = new ArrayList<>();
+        StringBuilder advice = new StringBuilder();
+        confab.sealedPrefixes().forEach((prefix, key) -> {
+            Counts counts = new Counts(key);
+            maps(confab, prefix).forEach(map -> map.toMap().values().forEach(counts::add));
+            table.row(prefix, key.id(), counts.sealed, counts.plaintext, counts.oldKeysText());
+            prefixes.add(Json.object(
+                    "prefix", prefix,
+                    "keyId", key.id(),
+                    "sealed", counts.sealed,
+                    "plaintext", counts.plaintext,
+                    "oldKeys", counts.oldKeys));
+            if (counts.plaintext > 0 || !counts.oldKeys.isEmpty()) {
+                advice.append(SealingResealCommand.advice(prefix, !counts.oldKeys.isEmpty()));
+            }
+        });
+        return Report.done(table.toString(), Json.object("prefixes", prefixes)).with(advice.toString(), Map.of());
+    }
+
+    /** The present values of a prefix, by how they are stored. */
+    private static final class Counts {
+
+        private final PublicSealKey key;
+        private final SortedMap<String, Integer> oldKeys = new TreeMap<>();
+        private int sealed;
+        private int plaintext;
+
+        Counts(PublicSealKey key) {
+            this.key = key;
+        }
+
+        void add(String stored) {
+            Optional<String> id = PublicSealKey.idOf(stored);
+            if (id.isEmpty()) {
+                plaintext++;
+            } else if (id.get().equals(key.id())) {
+                sealed++;
+            } else {
+                oldKeys.merge(id.get(), 1, Integer::sum);
+            }
+        }
+
+        String oldKeysText() {
+            return oldKeys.isEmpty()
+                    ? "0"
+                    : oldKeys.entrySet().stream()
+                            .map(entry -> entry.getValue() + " on " + entry.getKey())
+                            .collect(Collectors.joining(", "));
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package dev.confab.cli;
+
+import dev.confab.Author;
+import dev.confab.Confab;
+import dev.confab.Sealing;
+import dev.confab.internal.text.Escapes;
+import dev.confab.sealing.PublicSealKey;
+import dev.confab.sealing.SealReport;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "set",
+        description = "Seals a prefix to a public key, for good, or rotates its key. Asks first.",
+        footer = {
+            "",
+            "Example:",
+            "  openssl genpkey -algorithm X25519 -out acme.key; openssl pkey -in acme.key -pubout -out acme.pub",
+            "  confab sealing set prod/acme acme.pub"
+        })
+final class SealingSetCommand extends WriteCommand {
+
+    @Parameters(index = "0", paramLabel = "PREFIX", description = "A namespace, and all below it.")
+    private String prefix = "";
+
+    @Parameters(index = "1", paramLabel = "PUBLIC_KEY", description = "A PEM file.")
+    private Path file = Path.of("");
+
+    @Mixin
+    private Approval approval = new Approval();
+
+    @Mixin
+    private WriteOptions writeOptions = new WriteOptions();
+
+    /** The new private key fits no prefix yet. */
+    @Override
+    boolean isDecrypting() {
+        return false;
+    }
+
+    @Override
+    Report run(Confab confab, Author author) {
+        Sealing sealing = writeOptions.sealing(author, prefix);
+        PublicSealKey key = PublicSealKey.pem(file);
+        Optional<String> before =
+                Optional.ofNullable(confab.sealedPrefixes().get(prefix)).map(PublicSealKey::id);
+        if (before.isEmpty()) {
+            confirmSealing(confab, key);
+        } else if (!before.get().equals(key.id())) {
+            confirmRotation(before.get(), key);
+        }
+        SealReport report = await(sealing.to(key));
+        warnOf(report.olderNodes(), "run a release before 0.3.0, which gives applications ciphertext; upgrade them");
+        warnOf(report.silentNodes(), "did not answer, so their release is unknown; repeat this command to ask again");
+        return Report.of(report.outcome())
+                .with(
+                        remainder(report),
+                        Json.object(
+                                "prefix", prefix,
+                                "keyId", key.id(),
+                                "before", before,
+                                "plaintext", report.plaintextValues(),
+                                "onOldKeys", report.valuesOnOtherKeys(),
+                                "olderNodes", report.olderNodes(),
+                                "silentNodes", report.silentNodes()));
+    }
+
+    private void confirmSealing(Confab confab, PublicSealKey key) {
+        long namespaces = SealingCommand.maps(confab, prefix).count();
+        if (namespaces == 0) {
+            program().warn("there is no namespace at or below " + prefix + " yet (confab get lists the namespaces)");
+        }
+        confirm("seals " + prefix + " and all below it for good (namespaces so far: " + namespaces + ")", key);
+    }
+
+    private void confirmRotation(String before, PublicSealKey key) {
+        confirm("replaces the key " + before + " of " + prefix, key);
+    }
+
+    private void confirm(String effect, PublicSealKey key) {
+        String text = Escapes.line("this " + effect + ": only nodes with the private key of " + key.id()
+                + " can read what is written there from now on");
+        approval.confirm(program().console(), text, text + "\nDo all readers have that key?");
+    }
+
+    private void warnOf(List<String> nodes, String problem) {
+        if (!nodes.isEmpty()) {
+            program().warn("these nodes " + problem + ": " + String.join(", ", nodes));
+        }
+    }
+
+    private String remainder(SealReport report) {
+        return report.needsReseal()
+                ? "present values stay as they are: " + report.plaintextValues() + " in plaintext, "
+                        + report.valuesOnOtherKeys() + " on old keys\n"
+                        + SealingResealCommand.advice(prefix, report.valuesOnOtherKeys() > 0)
+                : "";
+    }
+}

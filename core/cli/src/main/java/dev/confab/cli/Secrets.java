@@ -1,0 +1,77 @@
+package dev.confab.cli;
+
+import dev.confab.Confab;
+import dev.confab.internal.text.Passwords;
+import dev.confab.internal.text.SecretNames;
+import dev.confab.sealing.PublicSealKey;
+import java.util.Map;
+import java.util.Optional;
+
+/** Which values of a namespace a command hides if it prints them among others. */
+enum Secrets {
+
+    /** Those that look like secrets. */
+    GUESSED,
+
+    /** All, because the namespace is under a sealed prefix. */
+    ALL;
+
+    /** What text output has in place of a value that the command cannot decrypt. */
+    static final String SEALED = "<sealed>";
+
+    static Secrets of(Confab confab, String namespace) {
+        return confab.map(namespace).isSealed() ? ALL : GUESSED;
+    }
+
+    /** Whether the value is ciphertext. */
+    boolean isSealed(String value) {
+        return this == ALL && PublicSealKey.idOf(value).isPresent();
+    }
+
+    /** The value as text output shows it. */
+    String shown(String key, String value) {
+        if (this == GUESSED) {
+            return Passwords.shown(key, value);
+        }
+        return isSealed(value) ? SEALED : Passwords.HIDDEN;
+    }
+
+    boolean isHiddenInJson(String key) {
+        return this == ALL || SecretNames.isSecret(key);
+    }
+
+    /** The value as JSON output has it. Scripts know only one placeholder, so ciphertext has that too. */
+    String inJson(String key, String value) {
+        return isHiddenInJson(key) ? Passwords.HIDDEN : value;
+    }
+
+    /** Returns the member {@code value} without passwords, and {@code hidden} if it is not the whole value. */
+    Map<String, Object> value(String key, String value) {
+        String shown = this == ALL ? Passwords.HIDDEN : shown(key, value);
+        return Json.object(
+                "value", shown,
+                "hidden", this == ALL || !shown.equals(value) ? true : null,
+                "sealed", this == ALL ? true : null);
+    }
+
+    /** What became of a key, as one object. */
+    Map<String, Object> change(String key, Optional<String> before, Optional<String> after) {
+        return Json.object(
+                "key",
+                key,
+                "before",
+                before.map(value -> inJson(key, value)),
+                "after",
+                after.map(value -> inJson(key, value)),
+                "hidden",
+                isHiddenInJson(key) ? true : null,
+                "sealed",
+                this == ALL ? true : null);
+    }
+
+    /** What became of a key, in words: {@code timeout: 300ms -> 500ms}. */
+    String sentence(String key, Optional<String> before, Optional<String> after) {
+        return key + ": " + before.map(value -> shown(key, value) + " -> ").orElse("")
+                + after.map(value -> shown(key, value)).orElse("(removed)");
+    }
+}

@@ -1,0 +1,209 @@
+package dev.confab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.ConfigMap;
+import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.rollout.Step;
+import dev.confab.testing.TestSealKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Under a sealed prefix, only {@code get} of one key prints a value, and only with the private key. */
+@Tag("cluster")
+@Tag("slow")
+final class SealingCommandsTest {
+
+    @RegisterExtension
+    static final ShopCluster shop = new ShopCluster();
+
+    private final TestSealKey key = TestSealKey.generate();
+    private final TestSealKey next = TestSealKey.generate();
+
+    @TempDir
+    Path home;
+
+    @BeforeEach
+    void writeKeys() {
+        key.writePrivate(home.resolve("a.key"));
+        key.writePublic(home.resolve("a.pub"));
+        next.writePrivate(home.resolve("b.key"));
+        next.writePublic(home.resolve("b.pub"));
+    }
+
+    @Test
+    void shouldGiveAScriptTheValueOrNothing() {
+        ConfigMap map = sealed("sealed-get");
+        assertThat(shop.type("s3cret\ns3cret\n", "put", "sealed-get", "url").out())
+                .startsWith("committed");
+        map.put("moved", key.publicKey().seal("sealed-get", "other", "x")).join();
+
+        Ended without = run("get sealed-get url");
+        Ended json = run("get sealed-get url --json");
+        Map<String, String> environment = new HashMap<>(shop.environment());
+        environment.put("CONFAB_KEY_FILE", home.resolve("a.key").toString());
+
+        assertThat(without)
+                .isEqualTo(new Ended(
+                        1,
+                        "",
+                        "url of sealed-get is sealed to the key " + key.key().id() + "; give it with --key-file\n"));
+        assertThat(json.exitCode()).isOne();
+        assertThat(json.out()).contains("\"sealed\":true", "\"version\":1").doesNotContain("value");
+        assertThat(ShopCluster.run("", false, environment, "get", "sealed-get", "url"))
+                .isEqualTo(new Ended(0, "s3cret\n", ""));
+        assertThat(run("get sealed-get moved --key-file ~/a.key").err()).contains("is damaged");
+        Ended wrong = run("--key-file ~/b.key get sealed-get url --key-file ~/a.key");
+        assertThat(wrong.err()).contains("b.key fits no sealed prefix");
+        assertThat(wrong.exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldPrintNeitherPlaintextNorCiphertextAmongOtherValues() throws IOException {
+        long first = shop.map("sealed-all").put("url", "s3cret-0").join().revision();
+        ConfigMap map = sealed("sealed-all");
+        map.put("url", "s3cret-1").join();
+        map.put("url", "s3cret-2", Duration.ofHours(1)).join();
+        Files.writeString(home.resolve("a.properties"), "url=s3cret-3");
+        Files.writeString(home.resolve("a.schema"), "url: type=integer");
+        String rollout = shop.node()
+                .rollout()
+                .put("sealed-all", "next", "s3cret-5")
+                .steps(Step.parse("1"))
+                .paused()
+                .start()
+                .join();
+
+        for (String command : List.of(
+                "rollout show " + rollout,
+                "get sealed-all",
+                "explain sealed-all url",
+                "find url --in sealed-all",
+                "history sealed-all",
+                "history",
+                "diff sealed-all " + first,
+                "pending",
+                "import sealed-all ~/a.properties --dry-run",
+                "rollback sealed-all --preview --to " + first,
+                "rollout start sealed-all other=s3cret-4 --steps 1 --preview",
+                "schema set sealed-all ~/a.schema --dry-run")) {
+            assertThat(output(command)).as(command).contains("sealed").doesNotContain("s3cret", "{sealed:");
+            assertThat(output(command + " --json --key-file ~/a.key"))
+                    .as(command)
+                    .startsWith("{")
+                    .doesNotContain("s3cret", "{sealed:");
+        }
+        assertThat(output("get sealed-all")).contains("url  <sealed>");
+        assertThat(output("get sealed-all --key-file ~/a.key")).contains("url  <hidden>");
+        assertThat(output("find sealed:1 --in sealed-all"))
+                .contains("1 sealed values were not searched", "nothing found");
+        run("pending cancel sealed-all:url");
+        run("rollout abort " + rollout);
+    }
+
+    @Test
+    void shouldHideWhatItWatches() {
+        ConfigMap map = sealed("sealed-watch");
+        CompletableFuture<String> watch = CompletableFuture.supplyAsync(
+                () -> output("watch sealed-watch --count 1 --key-file ~/a.key"), task -> new Thread(task).start());
+
+        Awaitility.await().atMost(ShopCluster.PATIENCE).until(() -> {
+            map.put("url", "s3cret" + shop.node().head().revision()).join();
+            return watch.isDone();
+        });
+
+        assertThat(watch.join()).contains("url: ", "<hidden>").doesNotContain("s3cret");
+    }
+
+    @Test
+    void shouldImportAfterAQuestionAndTakeItsOwnExportAsNoChange() throws IOException {
+        sealed("sealed-file");
+        Files.writeString(home.resolve("a.yml"), "a: s3cret\nb: s3cret\n");
+
+        Ended asked = shop.type("y\n", line("import sealed-file ~/a.yml"));
+        assertThat(asked.out()).as(asked.err()).contains("committed").doesNotContain("s3cret");
+        assertThat(output("import sealed-file ~/a.yml --key-file ~/a.key")).startsWith("unchanged");
+
+        assertThat(output("export sealed-file --json --key-file ~/a.key"))
+                .contains("{sealed:1:")
+                .doesNotContain("s3cret");
+        run("export sealed-file ~/b.yml --key-file ~/a.key");
+        assertThat(output("import sealed-file ~/b.yml --replace")).startsWith("unchanged");
+        assertThat(output("seal sealed-file --values ~/b.yml")).contains("2 sealed already");
+    }
+
+    @Test
+    void shouldSealResealAndRotate() {
+        shop.map("rotate/a").put("url", "s3cret").join();
+        assertThat(output("sealing set rotate ~/a.pub")).contains("for good", "--yes", "nothing was written");
+        assertThat(output("sealing reseal rotate --yes")).contains("under no sealed prefix");
+        assertThat(output("sealing set rotate ~/a.pub --yes --because SEC-1"))
+                .contains("committed", "1 in plaintext", "confab sealing reseal rotate\n");
+        assertThat(run("export rotate/a").err()).contains("still plaintext");
+        assertThat(output("sealing reseal rotate --yes")).contains(key.key().id() + ": 1\n", "change these secrets");
+
+        shop.node().sync().join();
+        long beforeRotation = shop.node().head().revision();
+        assertThat(shop.type("y\n", line("sealing set rotate ~/b.pub")).err())
+                .contains("replaces the key", "1 on old keys");
+        assertThat(output("sealing"))
+                .containsPattern("rotate +" + next.key().id() + " +0 +0 +1 on "
+                        + key.key().id());
+        Ended keyless = run("sealing reseal rotate --yes");
+        assertThat(keyless.err())
+                .contains(
+                        "left: rotate/a url",
+                        "--key-file",
+                        "still need the keys " + key.key().id());
+        assertThat(keyless.exitCode()).isOne();
+
+        assertThat(output("sealing reseal rotate --yes --key-file ~/a.key --json"))
+                .contains("\"complete\":true");
+        shop.map("rotate/a").put("url", "other").join();
+        String rollback = "rollback rotate/a --to " + beforeRotation;
+        assertThat(output(rollback)).contains(key.key().id(), "--key-file").doesNotContain("unseal(");
+        assertThat(output(rollback + " --key-file ~/a.key"))
+                .as("only the history has that key")
+                .contains("committed");
+        assertThat(output("get rotate/a url --key-file ~/b.key")).isEqualTo("s3cret\n");
+        assertThat(output("history"))
+                .contains(
+                        "SEC-1",
+                        "key of rotate: " + key.key().id() + " -> " + next.key().id());
+    }
+
+    private ConfigMap sealed(String prefix) {
+        shop.node().sealing(prefix).to(key.publicKey()).join();
+        shop.map(prefix).put("first", "1").join();
+        shop.map(prefix).remove("first").join();
+        return shop.map(prefix);
+    }
+
+    private String output(String command) {
+        Ended ended = run(command);
+        return ended.out() + ended.err();
+    }
+
+    private Ended run(String command) {
+        return shop.run(line(command));
+    }
+
+    private String[] line(String command) {
+        return List.of(command.split(" ", -1)).stream()
+                .map(word ->
+                        word.startsWith("~/") ? home.resolve(word.substring(2)).toString() : word)
+                .toArray(String[]::new);
+    }
+}
