@@ -1,5 +1,9 @@
 package dev.confab.benchmarks;
 
+import java.nio.charset.StandardCharsets;
+import java.security.KeyPairGenerator;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.Random;
 import java.util.stream.IntStream;
 
@@ -26,6 +30,21 @@ final class Data {
         return IntStream.range(0, count)
                 .mapToObj(i -> new String(keys[random.nextInt(keys.length)].toCharArray()))
                 .toArray(String[]::new);
+    }
+
+    /** A new private key for sealed values, as a PEM file. */
+    static byte[] privateKey() {
+        try {
+            byte[] key = KeyPairGenerator.getInstance("X25519")
+                    .generateKeyPair()
+                    .getPrivate()
+                    .getEncoded();
+            String text = Base64.getEncoder().encodeToString(key);
+            return ("-----BEGIN PRIVATE KEY-----\n" + text + "\n-----END PRIVATE KEY-----\n")
+                    .getBytes(StandardCharsets.US_ASCII);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** A value that begins with that number and a dot. */

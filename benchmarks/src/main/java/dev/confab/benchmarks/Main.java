@@ -27,6 +27,8 @@ public final class Main {
             ColdStart.node(Arrays.copyOfRange(arguments, 1, arguments.length));
         } else if (!words.isEmpty() && words.get(0).equals("disk-node")) {
             DiskStart.node(Arrays.copyOfRange(arguments, 1, arguments.length));
+        } else if (!words.isEmpty() && words.get(0).equals("sealed-node")) {
+            SealedStart.node(Arrays.copyOfRange(arguments, 1, arguments.length));
         } else if (!words.isEmpty() && words.get(0).equals("failover-node")) {
             Failover.node(Arrays.copyOfRange(arguments, 1, arguments.length));
         } else if (!words.isEmpty() && words.get(0).equals("thread-node")) {
@@ -69,6 +71,7 @@ public final class Main {
         all.put("propagation", new Propagation());
         all.put("start", new ColdStart());
         all.put("disk", new DiskStart());
+        all.put("sealed", new SealedStart(List.of(1_000, 10_000)));
         all.put("failover", new Failover());
         all.put("threads", new ThreadCount());
         all.put("silence", new Silence());

@@ -34,14 +34,28 @@ public class ReadBenchmark {
         public void start() {
             String[] keys = Data.keys(Data.KEYS);
             lookups = Data.lookups(keys);
-            shared = SharedKeys.start(keys, changesPerSecond);
+            shared = share(keys);
             map = shared.map();
             plain = shared.plain();
+        }
+
+        SharedKeys share(String[] keys) {
+            return SharedKeys.start(keys, changesPerSecond);
         }
 
         @TearDown
         public void stop() {
             shared.close();
+        }
+    }
+
+    /** The same with sealed values. */
+    @State(Scope.Benchmark)
+    public static class SealedMaps extends Maps {
+
+        @Override
+        SharedKeys share(String[] keys) {
+            return SharedKeys.startSealed(keys, changesPerSecond);
         }
     }
 
@@ -69,5 +83,10 @@ public class ReadBenchmark {
     @Benchmark
     public String confabFallback(Maps maps, Cursor cursor) {
         return maps.map.get(cursor.next(maps.lookups), "");
+    }
+
+    @Benchmark
+    public String confabSealed(SealedMaps maps, Cursor cursor) {
+        return confabFallback(maps, cursor);
     }
 }

@@ -18,6 +18,7 @@ final class Reads implements Harness {
             for (int changes : new int[] {0, 200}) {
                 rows.add(row(jmh, threads, changes, "confabOrElse", "get(key).orElse(null)"));
                 rows.add(row(jmh, threads, changes, "confabFallback", "get(key, fallback)"));
+                rows.add(row(jmh, threads, changes, "confabSealed", "get(key, fallback) of sealed values"));
             }
         }
         return rows;

@@ -2,6 +2,8 @@ package dev.confab.benchmarks;
 
 import dev.confab.Confab;
 import dev.confab.ConfigMap;
+import dev.confab.Durability;
+import dev.confab.sealing.SealKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +42,16 @@ final class SharedKeys implements AutoCloseable {
 
     static SharedKeys start(String[] keys, int changesPerSecond) {
         return new SharedKeys(LocalCluster.start(), keys, changesPerSecond);
+    }
+
+    /** The same under a sealed prefix, whose key all nodes have. */
+    static SharedKeys startSealed(String[] keys, int changesPerSecond) {
+        SealKey key = SealKey.pem(Data.privateKey());
+        LocalCluster cluster = LocalCluster.start(
+                options -> options.durability(Durability.PROCESS).unseal(LocalCluster.NAMESPACE, key));
+        cluster.leader().sealing(LocalCluster.NAMESPACE).to(key.publicKey()).join();
+        cluster.nodes().forEach(node -> node.sync().join());
+        return new SharedKeys(cluster, keys, changesPerSecond);
     }
 
     ConfigMap map() {

@@ -50,6 +50,11 @@ final class SmokeTest {
     }
 
     @Test
+    void shouldMeasureAStartWithSealedValues() throws Exception {
+        assertThat(new SealedStart(List.of(10)).run(TINY)).hasSize(2).allSatisfy(SmokeTest::hasFigures);
+    }
+
+    @Test
     void shouldMeasureReadsOfAHistory() throws Exception {
         assertThat(new HistoryReads().run(TINY)).hasSize(6).allSatisfy(SmokeTest::hasFigures);
     }
