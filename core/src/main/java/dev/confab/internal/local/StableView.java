@@ -9,7 +9,6 @@ import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaLimits;
 import dev.confab.internal.replica.ReplicaView;
 import dev.confab.internal.replica.SealProblems;
-import dev.confab.internal.seal.Envelope;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.State;
 import dev.confab.model.Limit;
@@ -36,7 +35,6 @@ public final class StableView {
         if (keyring.isEmpty()) {
             this.opened = null;
         } else {
-            Envelope.requireLibrary(); // now, and not with the first sealed value
             OpenedReplica.Threads running = new OpenedReplica.Threads(threads.loop(), threads.unsealing());
             this.opened = OpenedReplica.over(replica, keyring, ReplicaLimits.DEFAULT, running);
         }
