@@ -1,5 +1,6 @@
 package dev.confab.internal.rollout;
 
+import dev.confab.internal.settings.WithheldException;
 import dev.confab.internal.state.NameRules;
 import dev.confab.internal.text.Log;
 import dev.confab.replica.BoundExceededException;
@@ -25,6 +26,7 @@ final class HealthChecks {
     private static final Log log = Log.of(HealthChecks.class);
 
     private final Executor executor;
+    private final boolean hasSecrets;
     private final List<Check> checks = new CopyOnWriteArrayList<>();
 
     /** One call of a check, and a future of what was wrong. */
@@ -61,8 +63,10 @@ final class HealthChecks {
         }
     }
 
-    HealthChecks(Executor executor) {
+    /** @param hasSecrets whether the node has a private key; then the message of a check's exception may quote a sealed value */
+    HealthChecks(Executor executor, boolean hasSecrets) {
         this.executor = executor;
+        this.hasSecrets = hasSecrets;
     }
 
     synchronized Subscription add(String name, HealthCheck code) {
@@ -88,11 +92,11 @@ final class HealthChecks {
         return check.running;
     }
 
-    private static Optional<String> call(Check check) {
+    private Optional<String> call(Check check) {
         try {
             return check.code.isHealthy() ? Optional.empty() : Optional.of("check " + check.name + " failed");
         } catch (Throwable e) { // code of the application may throw anything
-            log.warn("check {} threw", check.name, e);
+            log.warn("check {} threw", check.name, hasSecrets ? WithheldException.of(e) : e);
             return Optional.of("check " + check.name + " threw " + e.getClass().getName());
         }
     }

@@ -60,12 +60,12 @@ public final class NodeRollouts implements Steppable {
         this.isVoter = isVoter;
         this.nanoTime = nanoTime;
         this.start = context.gossip().self().incarnation();
-        this.checks = new HealthChecks(threads.listeners());
+        this.checks = new HealthChecks(threads.listeners(), !reads.keyring().isEmpty());
         this.own = new OwnRollouts(
                 context.gossip().self(),
                 context.transport()::certificate,
                 context.callers()::ofCertificate,
-                context.options().keyring());
+                reads.keyring());
         this.trials = new CandidateTrials(
                 own,
                 new CandidateTrials.Host(
@@ -212,7 +212,7 @@ public final class NodeRollouts implements Steppable {
                 context.directory() != null,
                 role(),
                 !checks.isEmpty(),
-                context.options().keyring().prefixes(),
+                reads.keyring().prefixes(),
                 findings);
     }
 

@@ -340,10 +340,12 @@ final class CandidateTrialsTest {
 
     @Test
     void shouldTakeABaselineWhileTheApplicationAddsACheck() {
-        checks = new HealthChecks(task -> {
-            checks.add("late", () -> true);
-            task.run();
-        });
+        checks = new HealthChecks(
+                task -> {
+                    checks.add("late", () -> true);
+                    task.run();
+                },
+                false);
         checks.add("early", () -> false);
 
         assertThat(checks.baseline(now).stillFailing()).contains("early");
@@ -411,7 +413,7 @@ final class CandidateTrialsTest {
                 Stream.concat(Stream.of(new Operation.Put("app", "a", "1")), Stream.of(more))
                         .toList()));
         node.send(new Command.AdmitNodes("r2", 2, new Admission(0, List.of(SteppedNode.NAME.name()), List.of(), 1)));
-        checks = new HealthChecks(checkThreads);
+        checks = new HealthChecks(checkThreads, false);
         trials = new CandidateTrials(
                 new OwnRollouts(
                         new Member(SteppedNode.NAME, new Address("n", 1), 1),

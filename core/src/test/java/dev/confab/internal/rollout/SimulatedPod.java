@@ -42,7 +42,7 @@ final class SimulatedPod {
 
     private final SimulatedRollout cluster;
     private final Spec spec;
-    private final HealthChecks checks = new HealthChecks(Runnable::run);
+    private final HealthChecks checks = new HealthChecks(Runnable::run, false);
     private final long beganNanos;
     private final boolean hasStartedWithCandidates;
     private @Nullable Trial trial;
