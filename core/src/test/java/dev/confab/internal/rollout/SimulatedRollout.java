@@ -19,8 +19,10 @@ import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.internal.state.seal.Seals;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
+import dev.confab.testing.TestSealKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -34,6 +36,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** One rollout of two keys in virtual time: the state machine, a judge on each voter, and nodes that answer as a test says. */
 final class SimulatedRollout {
@@ -71,6 +74,7 @@ final class SimulatedRollout {
     private final Set<PeerId> left = new HashSet<>();
     private final Command.StartRollout start;
     private RolloutRecord rollout;
+    private @Nullable State sealed;
 
     SimulatedRollout(int voterCount, int followers, Audience audience, Step... steps) {
         this(Rules.NEWEST.version(), new RolloutPlan(audience, List.of(steps), Duration.ofSeconds(OBSERVED_SECONDS)));
@@ -151,9 +155,19 @@ final class SimulatedRollout {
         client.send(Grants.setMode(mode));
     }
 
+    /** From now on nodes need a key. A prefix cannot be sealed during a rollout, so the seal is that of another state, without grants. */
+    void seal() {
+        State state = client.machine.state();
+        Client other = Client.foundedWithRules(state.settings().version());
+        other.send(Seals.seal("app", TestSealKey.generate().publicKey().toRaw()));
+        sealed = other.machine.state();
+    }
+
     private RolloutAccess access() {
         return new RolloutAccess(
-                client.machine.state(), rollout.namespaces(), name -> Caller.ofCertificate(name, false));
+                sealed == null ? client.machine.state() : sealed,
+                rollout.namespaces(),
+                name -> Caller.ofCertificate(name, false));
     }
 
     private void send(Command command) {
@@ -212,7 +226,7 @@ final class SimulatedRollout {
         RolloutJudge judge = judges.computeIfAbsent(voter, absent -> new RolloutJudge(rollout, keys));
         RolloutAccess access = access();
         judge.beginRound(rollout, new Round(ledTerm, state.settings().version(), nodes, left, now), access);
-        if (ledTerm == 0 && access.isEnforced()) {
+        if (ledTerm == 0 && (access.isEnforced() || access.needsKey())) {
             judge.identify(ask(judge::isUnidentified));
         }
     }
