@@ -82,7 +82,8 @@ public final class Transaction {
     /**
      * Lets the changes take effect at that time, on all nodes, as one commit of their own. Committed now is that they will: the
      * conditions count now, and whatever is there then is overwritten. A time that is past is due at once. Until then {@link
-     * Confab#pending} shows it. A limit that forbids it then drops it, in a commit that says so.
+     * Confab#pending} shows it. A limit that forbids it then drops it, in a commit that says so. Under a {@linkplain Sealing sealed}
+     * prefix the values are encrypted and checked by the schema now, and later only by {@code required}.
      *
      * @param time in whole milliseconds, at most 366 days ahead, by the time that is written into each commit
      */
@@ -97,7 +98,10 @@ public final class Transaction {
         return this;
     }
 
-    /** Commits nothing where every key has its value already, except the abort of a {@link Rollout} of one of them. */
+    /**
+     * Commits nothing where every key has its value already, except the abort of a {@link Rollout} of one of them. Under a {@linkplain
+     * Sealing sealed} prefix only a node with the private key can tell; on any other each value is a change.
+     */
     public Transaction onlyIfChanged() {
         onlyIfChanged = true;
         return this;

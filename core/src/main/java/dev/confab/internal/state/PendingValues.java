@@ -11,7 +11,7 @@ public final class PendingValues {
     /** Receives one of them. */
     public interface Visitor {
 
-        /** @param where for people, such as "scheduled as ..." */
+        /** Gets a value, and a sentence for people that says where it waits. */
         void visit(String namespace, String key, String value, String where);
     }
 

@@ -102,9 +102,10 @@ public final class Encryption {
     public boolean isStored(State state, String namespace, String key, String value) {
         String stored = state.namespace(namespace).value(key);
         Seal seal = state.seals().of(namespace);
-        return stored == null || seal == null || SealedText.isSealed(value)
-                ? value.equals(stored)
-                : seal.isKeyOf(stored) && value.equals(plaintext(namespace, key, stored));
+        if (stored == null || seal == null || SealedText.isSealed(value)) {
+            return value.equals(stored);
+        }
+        return seal.isKeyOf(stored) && value.equals(plaintext(namespace, key, stored));
     }
 
     /**
