@@ -39,7 +39,7 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
     /** After so many attempts a merge that removes nothing is written whatever happens meanwhile, or a busy namespace would never take it. */
     static final int CONDITIONAL_LOOKS_MAX = 10;
 
-    private static final Pattern QUOTING_PART = Pattern.compile("(?s)(, found| &).*");
+    private static final Pattern QUOTING_PART = Pattern.compile("(?s), found.*");
 
     NamespaceImport {
         Objects.requireNonNull(mode, "mode");
@@ -55,7 +55,7 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
         }
     }
 
-    /** What a parser took for a tag, an anchor or a key may be a secret that lacks its quotes. */
+    /** What a parser took for a tag or a key may be a secret that lacks its quotes. */
     private static ConfigFormatException withoutQuotes(ConfigFormatException e) {
         if (e.line() == 0 || e.reason().startsWith("expected at most")) {
             return e;

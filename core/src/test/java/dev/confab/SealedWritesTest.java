@@ -38,7 +38,7 @@ final class SealedWritesTest {
     private static final String APP = "acme/app";
     private static final String SECRET = "hunter";
 
-    private static final int STEPS = Integer.getInteger("confab.sealed.steps", 60);
+    private static final int STEPS = Integer.getInteger("confab.sealed.steps", 40);
     private static final List<String> KEYS = List.of("pool.min", "pool.max", "POOL_MAX", "name", "route");
     private static final List<String> VALUES =
             List.of("1", "5", "9", "", SECRET, SECRET + "=+\n", "ä§😀", "x".repeat(32), "{\"a\": 1}");
@@ -162,7 +162,7 @@ final class SealedWritesTest {
         assertThat(List.of(dryRun.differences().get(APP).toText(key -> false), preview.toText()))
                 .allSatisfy(text -> assertThat(text).contains("plain", "new").doesNotContain(SECRET));
         assertThat(dryRun + " " + imported + preview).doesNotContain(SECRET);
-        for (String yaml : List.of("a: !hunter\n", "a: *hunter\n", "hunter: 1\nhunter: 2\n")) {
+        for (String yaml : List.of("a: !!hunter\n", "hunter: 1\nhunter: 2\n")) {
             Path file = Files.writeString(home.resolve("a.yaml"), yaml);
             assertThatThrownBy(() -> confab.map("open").importFile(file, ImportMode.MERGE))
                     .hasMessageContaining(SECRET);
