@@ -7,6 +7,7 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.seal.NewValues;
 import dev.confab.internal.state.seal.Seal;
 import dev.confab.model.Condition;
 import dev.confab.schema.KeyRule;
@@ -63,6 +64,7 @@ final class SealedWrite {
 
     /** Returns the command as it may leave this node; throws as {@link Encryption} does. */
     Command encrypt(Command asked) {
+        requireNothingToEncryptForSource(asked);
         Command plain = Edits.isRollback(asked)
                 ? Edits.replaced(asked, (namespace, key, past) -> encryption.restored(state, namespace, key, past))
                 : asked;
@@ -81,6 +83,17 @@ final class SealedWrite {
             }
         }
         return Edits.replaced(plain, (namespace, key, value) -> encryption.textToSend(state, namespace, key, value));
+    }
+
+    /** A source that did not know the seal yet would commit the SHA-256 of a plaintext file. It checks its files again by itself. */
+    private void requireNothingToEncryptForSource(Command command) {
+        if (Edits.namespaces(command).anyMatch(namespace -> namespace.startsWith(SystemNamespaces.source("")))
+                && !NewValues.of(state, Command.Checked.unwrapped(command))
+                        .plaintext()
+                        .isEmpty()) {
+            throw new IllegalStateException(
+                    "nothing was published: a prefix was sealed meanwhile; encrypt the file with `confab seal`");
+        }
     }
 
     /** What must hold when the command is carried out; otherwise it needs another attempt. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.internal.seal.Keyring;
+import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -91,6 +93,21 @@ final class SealedWriteTest {
                     .isSorted();
             assertThat(node.sent).noneMatch(bytes -> bytes.contains(SECRET));
         }
+    }
+
+    @Test
+    void shouldSendNoChecksumOfAPlaintextFileForASourceThatDidNotKnowTheSeal() {
+        Command publication = new Command.Assign(
+                List.of(),
+                List.of(
+                        new Assignment(APP, ImportMode.REPLACE, new TreeMap<>(Map.of("k", SECRET))),
+                        new Assignment(
+                                SystemNamespaces.source(APP),
+                                ImportMode.REPLACE,
+                                new TreeMap<>(Map.of("app.yml", "checksum")))));
+
+        assertThatThrownBy(() -> withoutKey.write(publication).join()).hasMessageContaining("confab seal");
+        assertThat(withoutKey.sent).noneMatch(bytes -> bytes.contains("checksum"));
     }
 
     @Test
