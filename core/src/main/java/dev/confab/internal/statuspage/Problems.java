@@ -36,7 +36,8 @@ final class Problems {
         found.addVoters();
         found.addConnection();
         // not clusterProblem(): addStart and addConnection report the rest of it
-        node.failure().or(node.nodeHealth()::silentSeeds).ifPresent(text -> found.add(text, ""));
+        node.failure().ifPresent(text -> found.add(text, ""));
+        node.nodeHealth().silentSeeds().ifPresent(text -> found.add(text, ""));
         node.nodeHealth().networkProblems().forEach(text -> found.add(text, ""));
         node.nodeHealth().voterShortage().ifPresent(text -> found.add(text, ""));
         found.addRejectedValues();
