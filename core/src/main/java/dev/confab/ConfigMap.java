@@ -172,7 +172,7 @@ public final class ConfigMap extends ConfigView {
         return put(new Operation.Put(name, key, value, Objects.requireNonNull(expiresAfter, "expiresAfter")));
     }
 
-    /** Sets the key unless it has that value already; then nothing is committed, except the abort of a {@link Rollout} of it. */
+    /** Sets the key unless it has that value already; then nothing is committed, except the abort of a {@link Rollout} of it. Under a sealed prefix only a node with the private key can tell. */
     public CompletableFuture<Outcome> putIfChanged(String key, String value) {
         return update(List.of(), new Operation.Put(name, key, value), true);
     }

@@ -1,6 +1,6 @@
 package dev.confab.spring;
 
-import dev.confab.internal.settings.WithheldException;
+import dev.confab.internal.seal.WithheldException;
 import java.util.Set;
 import org.springframework.beans.FatalBeanException;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;

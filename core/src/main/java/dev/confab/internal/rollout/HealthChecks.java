@@ -1,6 +1,6 @@
 package dev.confab.internal.rollout;
 
-import dev.confab.internal.settings.WithheldException;
+import dev.confab.internal.seal.WithheldException;
 import dev.confab.internal.state.NameRules;
 import dev.confab.internal.text.Log;
 import dev.confab.replica.BoundExceededException;

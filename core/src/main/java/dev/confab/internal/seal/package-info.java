@@ -1,5 +1,5 @@
 /**
- * Encrypts and decrypts single values, and reads keys. The only package that names Bouncy Castle, an optional dependency. Read {@link
+ * Encrypts and decrypts single values, reads keys, and keeps secrets out of exceptions. The only package that names Bouncy Castle, an optional dependency. Read {@link
  * dev.confab.internal.seal.Envelope} first.
  */
 @NullMarked

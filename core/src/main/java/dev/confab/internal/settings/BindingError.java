@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.seal.WithheldException;
 import org.jspecify.annotations.Nullable;
 
 /**

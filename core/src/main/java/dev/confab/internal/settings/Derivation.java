@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.seal.WithheldException;
 import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.settings.Reading;
 import java.lang.ref.ReferenceQueue;

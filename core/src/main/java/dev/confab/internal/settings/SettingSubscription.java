@@ -3,6 +3,7 @@ package dev.confab.internal.settings;
 import dev.confab.internal.concurrent.CallTotals;
 import dev.confab.internal.concurrent.CoalescingTask;
 import dev.confab.internal.replica.CandidateFaults;
+import dev.confab.internal.seal.WithheldException;
 import dev.confab.internal.text.Log;
 import dev.confab.settings.SettingListener;
 import dev.confab.watch.Subscription;

@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.seal.WithheldException;
 import dev.confab.settings.Decoder;
 import dev.confab.settings.ValueType;
 import java.util.ArrayList;

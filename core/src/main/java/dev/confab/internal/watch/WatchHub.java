@@ -197,6 +197,10 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
         }
     }
 
+    boolean isAnySealed(List<String> namespaces) {
+        return namespaces.stream().anyMatch(readableState.state().seals()::covers);
+    }
+
     /** A complete event tells of a removal by leaving the key out. */
     private static boolean brings(WatchEvent event, Candidates candidates, WatchSubscription subscription) {
         List<String> namespaces = subscription.namespaces();

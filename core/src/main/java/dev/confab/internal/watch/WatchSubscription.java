@@ -2,6 +2,7 @@ package dev.confab.internal.watch;
 
 import dev.confab.internal.concurrent.CallTotals;
 import dev.confab.internal.replica.LayeredView;
+import dev.confab.internal.seal.WithheldException;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.text.Log;
 import dev.confab.watch.KeyChange;
@@ -222,7 +223,7 @@ final class WatchSubscription implements Subscription {
                     request,
                     event == null ? "unknown" : event.revision(),
                     event == null ? List.of() : firstKeys(event),
-                    e);
+                    hub.isAnySealed(namespaces()) ? WithheldException.of(e) : e);
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.confab.internal.settings;
+package dev.confab.internal.seal;
 
 import org.jspecify.annotations.Nullable;
 
