@@ -30,6 +30,7 @@ final class LiveInstances implements BeanFactoryPostProcessor, PriorityOrdered {
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
         SecretValueCheck secrets = new SecretValueCheck(beans, new SecretProperties(context.getEnvironment(), changes));
+        beans.addBeanPostProcessor(secrets);
         ((DefaultListableBeanFactory) beans).setAutowireCandidateResolver(new LiveInjection(beans, this, secrets));
     }
 

@@ -3,12 +3,14 @@ package dev.confab.spring;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.StringUtils;
+import org.springframework.util.StringValueResolver;
 
 /** Parses the properties of a bean's {@code @Scheduled} methods as the next start will. Spring uses no converter for them. */
 final class ScheduleCheck implements Updatable {
@@ -45,11 +47,17 @@ final class ScheduleCheck implements Updatable {
     }
 
     private void check(AnnotationValue value) {
+        fault(value, beans::resolveEmbeddedValue)
+                .ifPresent(fault -> failures.put(value, new Failure(value.expression()::isTouchedBy, fault)));
+    }
+
+    /** Says what Spring expects there, without the value; empty if it takes it. */
+    static Optional<String> fault(AnnotationValue value, StringValueResolver resolver) {
         String expected = "a value for its placeholder";
         try {
-            String text = beans.resolveEmbeddedValue(value.expression().text());
+            String text = resolver.resolveStringValue(value.expression().text());
             if (text == null || text.isEmpty()) {
-                return;
+                return Optional.empty();
             }
             if (value.attribute().equals("cron") && !text.equals(Scheduled.CRON_DISABLED)) {
                 expected = "a cron expression of six fields";
@@ -61,9 +69,9 @@ final class ScheduleCheck implements Updatable {
                 expected = "a duration in whole units, such as 1500ms";
                 DurationFormatterUtils.detectAndParse(text, DurationFormat.Unit.MILLIS);
             }
+            return Optional.empty();
         } catch (RuntimeException e) {
-            failures.put(
-                    value, new Failure(value.expression()::isTouchedBy, value.attribute() + ": expected " + expected));
+            return Optional.of(value.attribute() + ": expected " + expected);
         }
     }
 

@@ -111,8 +111,9 @@ final class SecretProperties {
         return Optional.ofNullable(values().sealedNamespaceOf(key)).map(namespace -> key + " in " + namespace);
     }
 
-    private boolean isAnySealed() {
-        return source != null && !values().state().seals().isEmpty();
+    /** Whether the application has a sealed layer. */
+    boolean isAnySealed() {
+        return source != null && values().hasSealedLayer();
     }
 
     private LayeredValues values() {

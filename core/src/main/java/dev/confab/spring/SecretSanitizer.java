@@ -8,7 +8,8 @@ import org.springframework.core.env.PropertySource;
 
 /**
  * Masks sealed values, properties that refer to one, and private keys in the actuator's {@code env} and {@code configprops}, even with
- * {@code show-values}. Thread-safe.
+ * {@code show-values}. In an application with a sealed layer it also masks each text of a bean that no property has set: another bean may
+ * have passed a secret on, as Spring Boot does with the password of a connection pool. Thread-safe.
  */
 record SecretSanitizer(SecretProperties secrets) implements SanitizingFunction, Ordered {
 
@@ -34,6 +35,12 @@ record SecretSanitizer(SecretProperties secrets) implements SanitizingFunction, 
         PropertySource<?> source = data.getPropertySource();
         return secrets.of(key).isPresent()
                 || secrets.of(key.replaceFirst("\\[\\d+]$", "")).isPresent()
-                || (source != null && secrets.behind(source.getProperty(key)).isPresent());
+                || (source == null
+                        ? secrets.isAnySealed() && isText(data.getValue())
+                        : secrets.behind(source.getProperty(key)).isPresent());
+    }
+
+    private static boolean isText(@Nullable Object value) {
+        return value != null && !(value instanceof Number) && !(value instanceof Boolean);
     }
 }

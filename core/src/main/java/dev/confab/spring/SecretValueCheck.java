@@ -5,30 +5,69 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanExpressionContext;
 import org.springframework.beans.factory.config.BeanExpressionResolver;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.DependencyDescriptor;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
- * Tries a {@code @Value} with a secret in it before Spring injects it. Spring has no hook for its own failure, and logs that with the value
- * before anybody else sees it. Thread-safe.
+ * Tries a {@code @Value} or {@code @Scheduled} with a secret in it before Spring does. Spring has no hook for its own failure, and logs that
+ * with the value before anybody else sees it. Thread-safe.
  */
-record SecretValueCheck(ConfigurableBeanFactory beans, SecretProperties secrets) {
+record SecretValueCheck(ConfigurableBeanFactory beans, SecretProperties secrets) implements BeanPostProcessor {
 
     /** @throws SecretValueException if the text cannot be resolved, evaluated or converted */
     void check(String text, DependencyDescriptor target) {
-        Optional<String> secret = secrets.behind(text)
+        secretIn(text).ifPresent(secret -> withholding(secret, () -> convert(resolve(text), target)));
+    }
+
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        if (secrets.isAnySealed()
+                && beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)) {
+            ReflectionUtils.doWithMethods(
+                    bean.getClass(),
+                    method -> AnnotationValue.in(method).stream()
+                            .filter(value -> value.type() == Scheduled.class)
+                            .forEach(this::checkSchedule),
+                    method ->
+                            method.isAnnotationPresent(Scheduled.class) || method.isAnnotationPresent(Schedules.class));
+        }
+        return bean;
+    }
+
+    private void checkSchedule(AnnotationValue value) {
+        String text = value.expression().text();
+        secretIn(text).ifPresent(secret -> {
+            withholding(secret, () -> resolve(text));
+            ScheduleCheck.fault(value, new EmbeddedValueResolver(beans)).ifPresent(fault -> {
+                throw new SecretValueException(new IllegalArgumentException(), fault, secret);
+            });
+        });
+    }
+
+    private Optional<String> secretIn(String text) {
+        return secrets.behind(text)
                 .or(() -> ValueExpression.lookupsIn(text)
                         .flatMap(name -> secrets.of(name).stream())
                         .findFirst());
-        if (secret.isEmpty()) {
-            return;
-        }
+    }
+
+    private static void withholding(String secret, Runnable trial) {
         try {
-            convert(evaluate(beans.resolveEmbeddedValue(text)), target);
+            trial.run();
         } catch (RuntimeException e) {
             SealedException sealed = BindFailure.cause(e, SealedException.class);
-            throw sealed != null ? sealed : new SecretValueException(e, BindFailure.reasonOfSecret(e), secret.get());
+            throw sealed != null ? sealed : new SecretValueException(e, BindFailure.reasonOfSecret(e), secret);
         }
+    }
+
+    private @Nullable Object resolve(String text) {
+        return evaluate(beans.resolveEmbeddedValue(text));
     }
 
     /** An expression may name objects of its bean's scope, such as the request, and that bean is not known here. */

@@ -40,6 +40,8 @@ import org.springframework.context.support.SimpleThreadScope;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.validation.Errors;
 import org.springframework.validation.Validator;
 
@@ -106,6 +108,7 @@ final class SealedPropertiesTest {
         PropertyPlaceholderAutoConfiguration.class
     })
     @EnableConfigurationProperties({Database.class, Lenient.class})
+    @EnableScheduling
     static class Beans {
 
         @Value("${mail.pass-word:default}")
@@ -120,6 +123,9 @@ final class SealedPropertiesTest {
         Beans(Environment environment, Live<Database> database) {
             Binder.get(environment).bind("library.size", Integer.class);
         }
+
+        @Scheduled(cron = "${mail.cron:-}")
+        void send() {}
     }
 
     record Job(@Value("#{job + '${token}'}") String login) {}
@@ -148,6 +154,7 @@ final class SealedPropertiesTest {
         "lenient.password",
         "mail.passWord",
         "mail.size",
+        "mail.cron",
         "referred"
     })
     void shouldNotStartIfItReadsAValueWithoutItsKey(String key) {
@@ -173,6 +180,7 @@ final class SealedPropertiesTest {
                 "referred | hunter2 | threw IllegalArgumentException",
                 "library.size | hunter2 | library.size: expected Integer",
                 "mail.port | hunter2 | expected int",
+                "mail.cron | hunter2 | cron: expected a cron expression",
                 "mail.size | hunter2 | expected int",
                 "mail.passWord | a${hunter2} | threw Placeholder",
                 "mail.passWord | a#{hunter2} | threw Spel",
@@ -269,6 +277,19 @@ final class SealedPropertiesTest {
                     .as("the names in configprops")
                     .allSatisfy(key -> assertThat(sanitizer.sanitize(new SanitizableData(null, key, SECRET), true))
                             .isEqualTo("******"));
+            assertThat(sanitizer.sanitize(new SanitizableData(null, "pool.password", SECRET), true))
+                    .as("what one bean has passed to another")
+                    .isEqualTo("******");
+            assertThat(sanitizer.sanitize(new SanitizableData(null, "pool.size", 10), true))
+                    .isEqualTo(10);
+        }
+    }
+
+    @Test
+    void shouldMaskNothingInAnApplicationWithoutASealedLayer() {
+        try (ConfigurableApplicationContext context = start("plain")) {
+            assertThat(sanitizer(context).sanitize(new SanitizableData(null, "pool.name", "main"), true))
+                    .isEqualTo("main");
         }
     }
 

@@ -177,6 +177,11 @@ public final class LayeredValues {
         return layers.name(layerOf(key));
     }
 
+    /** Whether any of its namespaces is under a sealed prefix. */
+    public boolean hasSealedLayer() {
+        return hasSealedLayer;
+    }
+
     /** The namespace that supplies that key if it is under a sealed prefix, so that its value is a secret; else null. */
     public @Nullable String sealedNamespaceOf(String key) {
         String counting = hasSealedLayer ? counting(key) : null;

@@ -104,7 +104,7 @@ record ResolvedValue<T>(
 
     /** A key is also left out unread: if it has two spellings, or follows a gap in a list. */
     private static Optional<String> lostCiphertext(LayeredValues values, LayeredValues left) {
-        if (values.namespaces().stream().noneMatch(values.state().seals()::covers)) {
+        if (!values.hasSealedLayer()) {
             return Optional.empty();
         }
         return values.values().keys().stream()
