@@ -136,7 +136,9 @@ public final class ConfigMap extends ConfigView {
         if (bound != null) {
             requireYoungerThan(bound);
         }
-        return readableState.state().stable().namespace(name).get(key);
+        Optional<VersionedValue> shown =
+                readableState.state().stable().namespace(name).get(key);
+        return node.reads().unopened(name, key).or(() -> shown);
     }
 
     @Override

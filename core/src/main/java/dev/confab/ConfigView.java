@@ -59,7 +59,8 @@ public abstract sealed class ConfigView permits ConfigMap, LayeredMap {
 
     /**
      * The present value of the key with its version and the revision that wrote it; both 0 where it is overridden here. Never the
-     * candidate of a {@link Rollout}: this is what a compare-and-set compares with.
+     * candidate of a {@link Rollout}: this is what a compare-and-set compares with. So a sealed value that this node cannot decrypt is
+     * the sealed text here, never the last good value.
      */
     public abstract Optional<VersionedValue> versioned(String key);
 

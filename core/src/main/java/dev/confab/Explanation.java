@@ -1,6 +1,7 @@
 package dev.confab;
 
 import dev.confab.internal.concurrent.Attachments;
+import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
@@ -9,7 +10,6 @@ import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.state.Commit;
 import dev.confab.model.VersionedValue;
 import dev.confab.rollout.RolloutStatus;
-import dev.confab.sealing.SealedException;
 import dev.confab.settings.Rejection;
 import dev.confab.watch.Told;
 import java.time.Instant;
@@ -113,24 +113,18 @@ public record Explanation(
         return unreadable.isEmpty() ? explanation : UNREADABLE.attach(explanation, unreadable);
     }
 
-    /** Tries the stored text, because a last good value hides that its successor cannot be decrypted. */
     private static Optional<String> whyUnreadable(Node node, LayeredValues stable, String key) {
         String namespace = stable.sealedNamespaceOf(key);
         String counting = stable.counting(key);
         if (namespace == null || counting == null) {
             return Optional.empty();
         }
-        try {
-            node.reads()
-                    .stableState()
-                    .namespace(namespace)
-                    .get(counting)
-                    .ifPresent(stored -> node.unsealer().open(namespace, counting, stored.value()));
-            return Optional.empty();
-        } catch (SealedException e) {
-            return Optional.of(
-                    e.getMessage() + (stable.isCiphertext(key) ? "" : "; this node keeps the last good value"));
-        }
+        ReadPath reads = node.reads();
+        return stable.failure(key)
+                .map(Throwable::getMessage)
+                .or(() -> reads.unopened(namespace, counting)
+                        .map(stored -> reads.keyring().failure(namespace, counting, stored.value()))
+                        .map(failure -> failure.getMessage() + "; this node keeps the last good value"));
     }
 
     private static Held held(Node node, String namespace, VersionedValue value) {

@@ -81,7 +81,10 @@ public final class LayeredMap extends ConfigView {
     @Override
     public Optional<VersionedValue> versioned(String key) {
         LayeredValues present = view.present().stable();
-        return Optional.ofNullable(present.counting(key)).flatMap(present.values()::get);
+        return Optional.ofNullable(present.counting(key))
+                .flatMap(counting -> Optional.ofNullable(present.sealedNamespaceOf(counting))
+                        .flatMap(namespace -> node.reads().unopened(namespace, counting))
+                        .or(() -> present.values().get(counting)));
     }
 
     @Override

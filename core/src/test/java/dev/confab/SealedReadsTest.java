@@ -8,6 +8,7 @@ import dev.confab.format.ConfigFormat;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
 import dev.confab.model.VersionedValue;
+import dev.confab.rollout.Adoption;
 import dev.confab.sealing.SealKey;
 import dev.confab.sealing.SealedException;
 import dev.confab.testing.TestCluster;
@@ -95,6 +96,32 @@ final class SealedReadsTest {
                     .isInstanceOf(SealedException.class)
                     .hasMessageContainingAll(KEY.id(), wrong.id());
             assertThat(node.status().isReady()).isTrue();
+        }
+    }
+
+    @Test
+    void shouldNotPassALastGoodValueOffAsTheNewOne() {
+        try (Confab node = start(ConfabOptions.builder().unseal(PREFIX, KEY))) {
+            ConfigMap shop = node.map(SHOP);
+            shop.put("password", "old").join();
+            SealKey missed = TestSealKey.generate().key();
+            node.sealing(PREFIX).to(missed.publicKey()).join();
+            String text = missed.publicKey().seal(SHOP, "password", "new");
+
+            long revision = shop.put("password", text).join().revision();
+
+            assertThat(shop.get("password")).hasValue("old");
+            for (ConfigView view : List.of(shop, node.layered("prod", "acme", "shop"))) {
+                assertThat(view.versioned("password")).hasValue(new VersionedValue(text, 2, revision));
+            }
+            Adoption adoption = node.awaitApplied(revision, 1, PATIENCE).join();
+            assertThat(adoption.isReached()).isFalse();
+            assertThat(adoption.rejecting().values())
+                    .singleElement()
+                    .asString()
+                    .contains("cannot decrypt password in " + SHOP, missed.id());
+            long later = node.map("global").put("other", "1").join().revision();
+            assertThat(node.awaitApplied(later, 1, PATIENCE).join().isReached()).isTrue();
         }
     }
 

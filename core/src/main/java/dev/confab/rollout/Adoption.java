@@ -10,7 +10,7 @@ import java.util.TreeMap;
  *
  * @param isReached whether the awaited share has applied it
  * @param applied their settings show it, and their listeners were told and have returned or thrown
- * @param rejecting a setting does not take one of its values; with the reason
+ * @param rejecting a setting does not take one of its values, or the node has keys and none decrypts it; with the reason
  * @param pending they answered, but do not have it yet, or a listener has not returned
  * @param silent they did not answer, or their release does not know the question
  */

@@ -3,12 +3,16 @@ package dev.confab.internal.local;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.replica.CandidateOverlay;
 import dev.confab.internal.replica.LayeredViews;
+import dev.confab.internal.replica.OpenedState;
 import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.settings.SettingHub;
 import dev.confab.internal.state.State;
 import dev.confab.internal.watch.WatchHub;
+import dev.confab.model.VersionedValue;
+import dev.confab.sealing.SealedException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
@@ -68,7 +72,17 @@ public final class ReadPath implements Steppable {
 
     /** How many sealed values this node cannot decrypt although it has a key for their namespace. */
     public int unopenedCount() {
-        return stable.unopenedCount();
+        return stable.served().map(OpenedState::unopenedCount).orElse(0);
+    }
+
+    /** The stored value of that key if it is one of those. Reads may show a last good text in its place. */
+    public Optional<VersionedValue> unopened(String namespace, String key) {
+        return stable.served().flatMap(state -> state.unopened(namespace, key));
+    }
+
+    /** Says why this node cannot decrypt one of those that this revision wrote. */
+    public Optional<SealedException> failureAt(long revision) {
+        return stable.served().flatMap(state -> state.failureAt(revision));
     }
 
     /** Whether that is the bundle. */

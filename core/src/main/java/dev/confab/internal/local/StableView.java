@@ -109,10 +109,6 @@ public final class StableView {
         return served().flatMap(SealProblems::of);
     }
 
-    int unopenedCount() {
-        return served().map(OpenedState::unopenedCount).orElse(0);
-    }
-
     void close() {
         if (opened != null) {
             opened.close();
@@ -120,7 +116,7 @@ public final class StableView {
     }
 
     /** Empty without keys, and while the node has no configuration. */
-    private Optional<OpenedState> served() {
+    Optional<OpenedState> served() {
         if (opened == null) {
             return Optional.empty();
         }

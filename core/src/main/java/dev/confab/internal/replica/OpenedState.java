@@ -10,6 +10,7 @@ import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.RolloutText;
 import dev.confab.internal.state.seal.SealedText;
 import dev.confab.model.VersionedValue;
+import dev.confab.sealing.SealedException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -74,6 +75,23 @@ public final class OpenedState {
                 .toList();
     }
 
+    /** The stored value of that key if it cannot be opened, whether or not a last good text is shown in its place. */
+    public Optional<VersionedValue> unopened(String namespace, String key) {
+        return unopened.size() == 0 || unopened.get(place(namespace, key)) == null
+                ? Optional.empty()
+                : stored.namespace(namespace).get(key);
+    }
+
+    /** Says why a value that this revision wrote cannot be opened; empty if all can. */
+    public Optional<SealedException> failureAt(long revision) {
+        return unopened(Integer.MAX_VALUE).stream()
+                .filter(value -> unopened(value.namespace(), value.key())
+                        .filter(written -> written.revision() == revision)
+                        .isPresent())
+                .findFirst()
+                .map(value -> keyring.failure(value.namespace(), value.key(), value.sealed()));
+    }
+
     Keyring keyring() {
         return keyring;
     }
@@ -125,6 +143,16 @@ public final class OpenedState {
         return sealed.equals(valueOf(name, stored.namespace(name).value(key)))
                 ? readable(valueOf(name, shown.namespace(name).value(key)))
                 : Optional.empty();
+    }
+
+    /** A temporary value must not outlast its time, so it is never the last good one. */
+    private Optional<String> lastGood(String namespace, String key) {
+        boolean isTemporary =
+                stored.namespace(SystemNamespaces.expiry(namespace)).value(key) != null
+                        && unopened(namespace, key).isEmpty();
+        return isTemporary
+                ? Optional.empty()
+                : readable(shown.namespace(namespace).value(key));
     }
 
     private static Optional<String> readable(@Nullable String text) {
@@ -241,7 +269,7 @@ public final class OpenedState {
             if (!value.equals(unopened.get(place))) {
                 failed.add(value);
             }
-            return keepsLastGood ? readable(shown.namespace(value.namespace()).value(value.key())) : Optional.empty();
+            return keepsLastGood ? lastGood(value.namespace(), value.key()) : Optional.empty();
         }
     }
 }

@@ -70,6 +70,7 @@ public final class AdoptionSurvey {
                 .rejected(revision, changes)
                 .or(() -> reads.settings().beans().of(revision, changes))
                 .map(Rejection::toString)
+                .or(() -> reads.failureAt(revision).map(Throwable::getMessage))
                 .orElse("");
     }
 

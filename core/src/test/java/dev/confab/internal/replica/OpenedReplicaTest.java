@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.SealedText;
 import dev.confab.testing.LogCapture;
 import dev.confab.watch.Watch;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class OpenedReplicaTest {
@@ -108,6 +110,30 @@ final class OpenedReplicaTest {
 
         node.write(SHOP, "password", null);
         assertThat(node.problem()).isEmpty();
+    }
+
+    @Test
+    void shouldNotKeepATemporaryValueAsTheLastGoodOne() {
+        String beneath = OTHER_KEY.publicKey().seal(SHOP, "password", "lasting");
+        node.replica.offer(temporary(sealed("password", "for an hour")));
+        node.settle();
+
+        node.replica.offer(expiry(beneath));
+        node.settle();
+
+        assertThat(node.shown("password")).isEqualTo(beneath);
+    }
+
+    @Test
+    void shouldKeepTheLastGoodValueThroughATemporaryOneThatItCannotOpen() {
+        node.write(SHOP, "password", sealed("password", "lasting"));
+        temporary(sealed("elsewhere", "moved"));
+        node.replica.jump(node.agreed);
+        node.agree(List.of(node.agreed.change("plain", "a", "1")));
+        node.replica.jump(node.agreed);
+        node.settle();
+
+        assertThat(node.shown("password")).isEqualTo("lasting");
     }
 
     @Test
@@ -222,6 +248,20 @@ final class OpenedReplicaTest {
         node.settle();
 
         assertThat(node.opened.state().revision()).isEqualTo(commit.revision() - 1);
+    }
+
+    private Commit temporary(String value) {
+        return password(value, "what comes back");
+    }
+
+    private Commit expiry(String value) {
+        return password(value, null);
+    }
+
+    private Commit password(String value, @Nullable String pending) {
+        return node.agree(List.of(
+                node.agreed.change(SystemNamespaces.expiry(SHOP), "password", pending),
+                node.agreed.change(SHOP, "password", value)));
     }
 
     private static SteppedOpening sealedNode(ReplicaLimits backlog) {
