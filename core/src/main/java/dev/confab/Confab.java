@@ -68,7 +68,7 @@ import java.util.function.Function;
  * A running node: the configuration in this process's memory, kept up to date with the others, and the way to change it.
  * Thread-safe.
  *
- * <p>Reads are local and never fail. Writes are agreed on by a majority of the voters and return futures. What depends on them runs on
+ * <p>Reads are local, and fail only for a {@linkplain Sealing sealed} value that this node cannot decrypt. Writes are agreed on by a majority of the voters and return futures. What depends on them runs on
  * a thread of this node for that, one after the other; listeners run on up to three others. Code that blocks there holds up others for
  * less than 100 ms, then a spare thread goes on with them, up to {@value CallbackQueue#BLOCKED_MAX} times; past that calls fail and say
  * which code blocks, as {@link #status} does before. So what may block for long belongs into an {@code Async} method, or a listener, with
@@ -577,7 +577,7 @@ public final class Confab implements AutoCloseable {
     /**
      * Writes all namespaces, labels and what else the cluster agreed on, the history as far as this node has it without a gap, and its
      * copies of labelled revisions to one checksummed file, in place of what was there; see {@link #restore}. It is of one revision, and
-     * the values are in it in the clear. Commits go on meanwhile. Blocks on the disk, and holds history and copies in memory meanwhile.
+     * the values are in it in the clear unless they are sealed. Commits go on meanwhile. Blocks on the disk, and holds history and copies in memory meanwhile.
      *
      * @return the revision that it holds
      * @throws IllegalStateException where this node has no configuration of its own; see {@link #awaitReady}

@@ -79,7 +79,7 @@ public final class ResealResult {
         return skipped;
     }
 
-    /** The same for values that may yet take effect: scheduled ones, those beneath a temporary value, and the candidates of rollouts. */
+    /** The values of either kind that may yet take effect: scheduled ones, those beneath a temporary value, and the candidates of rollouts. */
     public List<Value> pending() {
         return pending;
     }

@@ -103,7 +103,7 @@ final class Resealer {
     }
 
     private void onFailure(Throwable failure, State before, Keys keys, ResealBatch batch) {
-        String record = SystemNamespaces.sealed(seal(before).prefix());
+        String record = SystemNamespaces.sealRecord(seal(before).prefix());
         boolean isRotated = node.replica().state().namespace(record).revision() > before.revision();
         if (failure instanceof InvalidValueException && isRotated) {
             tryAgain(keys, batch);
@@ -165,7 +165,7 @@ final class Resealer {
             for (String key : left.keys()) {
                 String why = ResealBatch.obstacle(
                                 state, left.namespace(), key, node.writes().encryption())
-                        .orElse("other writes came between; reseal again");
+                        .orElse("it was changed concurrently; reseal again");
                 skipped.add(value(state, left.namespace(), key, why));
             }
         }

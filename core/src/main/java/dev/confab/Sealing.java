@@ -1,10 +1,8 @@
 package dev.confab;
 
 import dev.confab.internal.node.Node;
-import dev.confab.internal.node.PrefixSealer;
 import dev.confab.internal.state.seal.Prefixes;
 import dev.confab.sealing.PublicSealKey;
-import dev.confab.sealing.SealReport;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +29,7 @@ public final class Sealing {
     }
 
     /** As {@link #to(PublicSealKey)}, with {@link PublicSealKey#pem(Path)}. */
-    public CompletableFuture<SealReport> to(Path publicKey) {
+    public CompletableFuture<SealResult> to(Path publicKey) {
         return to(PublicSealKey.pem(publicKey));
     }
 
@@ -43,7 +41,7 @@ public final class Sealing {
      *     not sealed yet and has a scheduled change, a temporary value or an open rollout; with a {@link
      *     dev.confab.model.RulesUpgradeRequiredException} if the cluster's rules are older than 4; else as a write does
      */
-    public CompletableFuture<SealReport> to(PublicSealKey key) {
+    public CompletableFuture<SealResult> to(PublicSealKey key) {
         PrefixSealer sealer = new PrefixSealer(node, prefix, Objects.requireNonNull(key, "key"));
         return context.answer(by -> sealer.seal(by, context.deadline()));
     }

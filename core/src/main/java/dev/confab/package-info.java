@@ -9,6 +9,7 @@
  * <tr><td>have typed values</td><td>{@link dev.confab.settings.Setting}</td></tr>
  * <tr><td>undo a change</td><td>{@link dev.confab.Rollback}</td></tr>
  * <tr><td>keep bad values out</td><td>{@link dev.confab.ConfigSchema}, {@link dev.confab.schema.Rule}</td></tr>
+ * <tr><td>encrypt values</td><td>{@link dev.confab.Sealing}, {@link dev.confab.sealing.SealKey}</td></tr>
  * <tr><td>watch a node</td><td>{@link dev.confab.Status}, {@link dev.confab.PeerStatus}, {@link dev.confab.Freshness}</td></tr>
  * </table>
  */

@@ -10,7 +10,6 @@ import dev.confab.access.Right;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
 import dev.confab.sealing.PublicSealKey;
-import dev.confab.sealing.SealReport;
 import dev.confab.source.FileSource;
 import dev.confab.source.FileSourceOptions;
 import dev.confab.testing.TestAuthority;
@@ -43,17 +42,17 @@ final class SealingToTest {
             confab.map(ORDERS).put("old", "plain").join();
             confab.map(ACME + "2").put("open", "plain").join();
 
-            SealReport first = confab.sealing(ACME).to(KEY).join();
+            SealResult first = confab.sealing(ACME).to(KEY).join();
             confab.map(ORDERS).put("old", KEY.seal(ORDERS, "old", "plain")).join();
-            SealReport again = confab.sealing(ACME).to(KEY).join();
-            SealReport rotated = confab.sealing(ACME).to(NEXT).join();
+            SealResult again = confab.sealing(ACME).to(KEY).join();
+            SealResult rotated = confab.sealing(ACME).to(NEXT).join();
 
             assertThat(first.outcome()).isInstanceOf(Outcome.Committed.class);
             assertThat(first.plaintextValues()).isEqualTo(1);
             assertThat(first.silentNodes()).isEmpty();
             assertThat(again.outcome()).isInstanceOf(Outcome.Unchanged.class);
             assertThat(again.needsReseal()).isFalse();
-            assertThat(rotated.valuesOnOtherKeys()).isEqualTo(1);
+            assertThat(rotated.valuesOnOldKeys()).isEqualTo(1);
             assertThat(rotated.needsReseal()).isTrue();
         }
     }

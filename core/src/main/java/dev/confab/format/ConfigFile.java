@@ -99,11 +99,11 @@ public final class ConfigFile {
     }
 
     /**
-     * Replaces a file whole or not at all. A symbolic link is followed, and the file keeps its permissions.
+     * Replaces a file whole or not at all, as with the result of {@link #replaceValues}. A symbolic link is followed, and the file keeps its permissions.
      *
      * @throws UncheckedIOException if it cannot be written, or is a device or a pipe
      */
-    public static void write(Path file, byte[] bytes) {
+    public static void replace(Path file, byte[] bytes) {
         try {
             DurableFile.replaceUserFile(file, out -> out.write(bytes));
         } catch (IOException e) {

@@ -56,15 +56,15 @@ public final class PastView {
      * @throws dev.confab.sealing.SealedException if it is sealed, and this node cannot decrypt it
      */
     public Optional<String> get(String key) {
-        return versioned(key).map(VersionedValue::value);
+        return namespace.get(key).map(stored -> unsealer.open(name, key, stored.value()));
     }
 
-    /** As {@link #get}, with its version and the revision that wrote it. */
+    /** The value with its version and the revision that wrote it; the sealed text if this node cannot decrypt it. */
     public Optional<VersionedValue> versioned(String key) {
         return namespace
                 .get(key)
                 .map(stored -> new VersionedValue(
-                        unsealer.open(name, key, stored.value()), stored.version(), stored.revision()));
+                        unsealer.openIfPossible(name, key, stored.value()), stored.version(), stored.revision()));
     }
 
     /** The keys that existed, sorted. */

@@ -1,5 +1,5 @@
 /**
- * Encrypted values: their keys and their failure. Prefixes are sealed through {@link dev.confab.Sealing}; read that first.
+ * The keys and the exception of encrypted values. Prefixes are sealed through {@link dev.confab.Sealing}; read that first.
  */
 @NullMarked
 package dev.confab.sealing;

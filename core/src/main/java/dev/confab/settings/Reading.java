@@ -13,6 +13,6 @@ public record Reading<T>(T value, Origin origin) {
     @Override
     public String toString() {
         boolean isSecret = origin != null && SecretOrigins.contains(origin);
-        return "Reading[value=" + (isSecret ? "(sealed)" : value) + ", origin=" + origin + "]";
+        return "Reading[value=" + (isSecret ? "<sealed>" : value) + ", origin=" + origin + "]";
     }
 }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
+import dev.confab.SealResult;
 import dev.confab.faulttest.history.NodeRun;
 import dev.confab.model.RulesUpgradeRequiredException;
 import dev.confab.sealing.PublicSealKey;
-import dev.confab.sealing.SealReport;
 import dev.confab.testing.LogCapture;
 import dev.confab.testing.TestCluster;
 import dev.confab.testing.TestSealKey;
@@ -41,7 +41,7 @@ final class OlderReleaseSealingTest {
             UpgradeNode old = launch(released, freeAddress(), cluster.addresses());
             try {
                 old.awaitReady();
-                SealReport report = await().atMost(PATIENCE)
+                SealResult report = await().atMost(PATIENCE)
                         .until(
                                 () -> voter.sealing(ACME).to(KEY).join(),
                                 each -> !each.olderNodes().isEmpty()

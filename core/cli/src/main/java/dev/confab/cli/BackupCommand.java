@@ -6,7 +6,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Writes all namespaces with their history to a file, secrets in the clear, for confab restore.",
+        description =
+                "Writes all namespaces with their history to a file, secrets in the clear unless they are sealed, for confab restore.",
         footer = {"", "Example:", "  confab backup shop.backup"})
 final class BackupCommand extends ClusterCommand {
 

@@ -117,7 +117,7 @@ final class SealCommand extends ProgramCommand {
             return Report.NOTHING;
         }
         if (sealer.hasChanged()) {
-            ConfigFile.write(source, after);
+            ConfigFile.replace(source, after);
         }
         return sealer.report(source);
     }

@@ -2,10 +2,10 @@ package dev.confab.cli;
 
 import dev.confab.Author;
 import dev.confab.Confab;
+import dev.confab.SealResult;
 import dev.confab.Sealing;
 import dev.confab.internal.text.Escapes;
 import dev.confab.sealing.PublicSealKey;
-import dev.confab.sealing.SealReport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +53,7 @@ final class SealingSetCommand extends WriteCommand {
         } else if (!before.get().equals(key.id())) {
             confirmRotation(before.get(), key);
         }
-        SealReport report = await(sealing.to(key));
+        SealResult report = await(sealing.to(key));
         warnOf(report.olderNodes(), "run a release before 0.3.0, which gives applications ciphertext; upgrade them");
         warnOf(report.silentNodes(), "did not answer, so their release is unknown; repeat this command to ask again");
         return Report.of(report.outcome())
@@ -64,7 +64,7 @@ final class SealingSetCommand extends WriteCommand {
                                 "keyId", key.id(),
                                 "before", before,
                                 "plaintext", report.plaintextValues(),
-                                "onOldKeys", report.valuesOnOtherKeys(),
+                                "onOldKeys", report.valuesOnOldKeys(),
                                 "olderNodes", report.olderNodes(),
                                 "silentNodes", report.silentNodes()));
     }
@@ -93,11 +93,11 @@ final class SealingSetCommand extends WriteCommand {
         }
     }
 
-    private String remainder(SealReport report) {
+    private String remainder(SealResult report) {
         return report.needsReseal()
                 ? "present values stay as they are: " + report.plaintextValues() + " in plaintext, "
-                        + report.valuesOnOtherKeys() + " on old keys\n"
-                        + SealingResealCommand.advice(prefix, report.valuesOnOtherKeys() > 0)
+                        + report.valuesOnOldKeys() + " on old keys\n"
+                        + SealingResealCommand.advice(prefix, report.valuesOnOldKeys() > 0)
                 : "";
     }
 }

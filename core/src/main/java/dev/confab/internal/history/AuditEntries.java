@@ -74,7 +74,7 @@ final class AuditEntries {
         if (SystemNamespaces.isAccess(namespace)) {
             return new AuditChange("grant", SystemNamespaces.subject(namespace), key, before, after);
         }
-        if (SystemNamespaces.isSealed(namespace)) {
+        if (SystemNamespaces.isSealRecord(namespace)) {
             return new AuditChange(
                     "seal",
                     SystemNamespaces.subject(namespace),

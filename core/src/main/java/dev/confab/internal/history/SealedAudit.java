@@ -61,7 +61,7 @@ public record SealedAudit(State present) {
         boolean quotesSecret = present.seals().all().stream()
                 .map(Seal::prefix)
                 .filter(prefix -> revision
-                        < present.namespace(SystemNamespaces.sealed(prefix)).revision())
+                        < present.namespace(SystemNamespaces.sealRecord(prefix)).revision())
                 .anyMatch(prefix -> refusal.contains("\n  " + prefix + " ") || refusal.contains("\n  " + prefix + "/"));
         int was = quotesSecret ? refusal.indexOf(WAS) : -1;
         return was < 0 ? refusal : refusal.substring(0, was) + WAS + Passwords.HIDDEN;

@@ -7,13 +7,11 @@ import dev.confab.history.PastCommit.KeyStep;
 import dev.confab.history.PastStore;
 import dev.confab.history.PastView;
 import dev.confab.internal.seal.Keyring;
-import dev.confab.internal.state.seal.SealedText;
 import dev.confab.internal.state.seal.Seals;
 import dev.confab.sealing.SealedException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -43,20 +41,15 @@ public final class Unsealer {
      */
     public String open(String namespace, String key, String stored) {
         return seals.get().isCiphertext(namespace, stored)
-                ? decrypt(namespace, key, stored).orElseThrow(() -> keyring.failure(namespace, key, stored))
+                ? keyring.open(namespace, key, stored).orElseThrow(() -> keyring.failure(namespace, key, stored))
                 : stored;
     }
 
     /** As {@link #open}, but returns the sealed text if this node cannot decrypt it. */
     public String openIfPossible(String namespace, String key, String stored) {
         return seals.get().isCiphertext(namespace, stored)
-                ? decrypt(namespace, key, stored).orElse(stored)
+                ? keyring.open(namespace, key, stored).orElse(stored)
                 : stored;
-    }
-
-    /** As for present values, a plaintext that looks sealed counts as damaged. */
-    private Optional<String> decrypt(String namespace, String key, String sealed) {
-        return keyring.open(namespace, key, sealed).filter(text -> !SealedText.isSealed(text));
     }
 
     /** Returns that view, decrypting each value when it is read. */

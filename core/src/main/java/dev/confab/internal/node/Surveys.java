@@ -3,7 +3,6 @@ package dev.confab.internal.node;
 import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.local.PendingFutures;
 import dev.confab.internal.local.ReadPath;
-import dev.confab.internal.permissions.SealingSurvey;
 import dev.confab.internal.rollout.Forecast;
 import dev.confab.internal.rollout.NodeRollouts;
 import dev.confab.internal.state.Command;
@@ -63,7 +62,7 @@ public final class Surveys {
         return onLoop(restarts::ask);
     }
 
-    CompletableFuture<SealingSurvey.Result> sealing() {
+    public CompletableFuture<SealingSurvey.Result> sealing() {
         return onLoop(sealing::ask);
     }
 

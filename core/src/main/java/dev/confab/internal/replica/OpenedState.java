@@ -258,7 +258,7 @@ public final class OpenedState {
         private Optional<String> plaintext(String namespace, String key, String sealed) {
             return known(namespace, key, sealed).or(() -> {
                 beforeDecrypting.run();
-                return keyring.open(namespace, key, sealed).flatMap(OpenedState::readable);
+                return keyring.open(namespace, key, sealed);
             });
         }
 

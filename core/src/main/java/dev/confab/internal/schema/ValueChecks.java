@@ -63,7 +63,7 @@ public final class ValueChecks {
         this.found = found;
     }
 
-    /** If so, only {@code required} is checked, because the values cannot be read. Returns this. */
+    /** Checks only {@code required} if the values are sealed, because they cannot be read. Returns this. */
     public ValueChecks sealedIf(boolean sealed) {
         texts = sealed ? (key, rule) -> null : texts;
         return this;

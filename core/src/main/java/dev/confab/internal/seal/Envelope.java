@@ -55,6 +55,18 @@ public final class Envelope {
         }
     }
 
+    /** The length of the sealed text of a plaintext of that many bytes. */
+    public static long sealedBytes(long plaintextBytes) {
+        long encrypted = Hpke.OVERHEAD_BYTES + (plaintextBytes / BLOCK_BYTES + 1) * BLOCK_BYTES;
+        return SealedText.HEADER_CHARS + (encrypted + 2) / 3 * 4;
+    }
+
+    /** The largest plaintext whose sealed text has at most that many bytes. */
+    public static long plaintextBytesMax(long valueBytesMax) {
+        long padded = (valueBytesMax - SealedText.HEADER_CHARS) / 4 * 3 - Hpke.OVERHEAD_BYTES;
+        return Math.max(0, padded / BLOCK_BYTES * BLOCK_BYTES - 1);
+    }
+
     /** @throws IllegalStateException if the library is missing; the message names it */
     public static void requireLibrary() {
         if (hasLibrary) {

@@ -12,6 +12,9 @@ final class Hpke {
     private static final int ENCAPSULATED_BYTES = 32;
     private static final int TAG_BYTES = 16;
 
+    /** By how much the result of {@link #seal} is longer than its plaintext. */
+    static final int OVERHEAD_BYTES = ENCAPSULATED_BYTES + TAG_BYTES;
+
     private Hpke() {}
 
     /** Returns the encapsulated key, followed by the ciphertext and its tag. */
@@ -28,7 +31,7 @@ final class Hpke {
     /** The reverse of {@link #seal}. */
     static byte[] open(byte[] privateKey, byte[] publicKey, byte[] info, byte[] aad, byte[] sealed)
             throws GeneralSecurityException {
-        if (sealed.length < ENCAPSULATED_BYTES + TAG_BYTES) {
+        if (sealed.length < OVERHEAD_BYTES) {
             throw new GeneralSecurityException("too short");
         }
         HPKE suite = suite();

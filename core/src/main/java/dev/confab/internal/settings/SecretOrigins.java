@@ -1,29 +1,20 @@
 package dev.confab.internal.settings;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.confab.internal.concurrent.Attachments;
 import dev.confab.settings.Origin;
-import java.util.Collections;
-import java.util.Set;
 
-/**
- * The origins of values that were made of a secret, held weakly and by identity. {@code Reading} and {@link Origin} are records of the API,
- * which can have no component for that. Thread-safe.
- */
+/** The origins of values that were made of a secret. Thread-safe. */
 public final class SecretOrigins {
 
-    private static final Set<Origin> SECRET = Collections.newSetFromMap(Caffeine.newBuilder()
-            .weakKeys()
-            .executor(Runnable::run)
-            .<Origin, Boolean>build()
-            .asMap());
+    private static final Attachments<Origin, Boolean> IS_SECRET = new Attachments<>(false);
 
     private SecretOrigins() {}
 
     static void add(Origin origin) {
-        SECRET.add(origin);
+        IS_SECRET.attach(origin, true);
     }
 
     public static boolean contains(Origin origin) {
-        return SECRET.contains(origin);
+        return IS_SECRET.of(origin);
     }
 }

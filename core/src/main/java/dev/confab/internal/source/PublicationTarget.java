@@ -24,9 +24,7 @@ public interface PublicationTarget {
     State state();
 
     /** The private keys of the node. */
-    default Keyring keyring() {
-        return Keyring.EMPTY;
-    }
+    Keyring keyring();
 
     /**
      * Writes it. Does not block; the future completes on any thread, once {@link #state} shows what was decided.

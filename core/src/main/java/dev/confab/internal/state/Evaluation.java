@@ -96,13 +96,13 @@ final class Evaluation {
         } else if (values.forOtherKeys().isEmpty()) {
             return null;
         }
-        return areLooksTrue(before, request.command())
+        return looksHold(before, request.command())
                 ? Decision.Invalid.of(before.revision(), values.forOtherKeys())
                 : new Decision.Unchecked(before.revision());
     }
 
     /** Whether all that the command's node has seen is still so. */
-    static boolean areLooksTrue(State before, Command command) {
+    static boolean looksHold(State before, Command command) {
         return !(command instanceof Command.Checked checked)
                 || checked.looks().stream().allMatch(look -> holds(look, actual(before, look)));
     }
@@ -191,7 +191,7 @@ final class Evaluation {
             return Applied.of(new Outcome.Unchanged(before.revision()));
         }
         boolean beginsGrants = before.settings().version() < Rules.GRANTS && settings.version() >= Rules.GRANTS;
-        return committed(before.head().epoch(), beginsGrants ? PlantedGrants.removals(before) : List.of(), settings);
+        return committed(before.head().epoch(), beginsGrants ? PlantedRecords.removals(before) : List.of(), settings);
     }
 
     private Applied update(Command.Update update) {

@@ -73,7 +73,7 @@ final class SchemaChecks {
     /** Returns why the changes cannot be made; null where they can. */
     @Nullable
     Decision refusal() {
-        if (!Evaluation.areLooksTrue(before, command) || !wasLookedAt && !areLookedAt()) {
+        if (!Evaluation.looksHold(before, command) || !wasLookedAt && !areLookedAt()) {
             return new Decision.Unchecked(before.revision());
         }
         changed.forEach(this::check);

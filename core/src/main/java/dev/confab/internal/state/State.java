@@ -142,7 +142,7 @@ public final class State {
             Namespace after = before.apply(changed.getValue(), commit.revision());
             newBytes += after.bytes() - before.bytes();
             edited.put(changed.getKey(), after);
-            keepsSeals &= !SystemNamespaces.isSealed(changed.getKey());
+            keepsSeals &= !SystemNamespaces.isSealRecord(changed.getKey());
         }
         State next =
                 new State(commit.head(), commit.time(), commit.settings().orElse(settings), edited.build(), newBytes);
@@ -157,7 +157,7 @@ public final class State {
     public State withoutHistory() {
         PersistentMap.Edit<Namespace> bare = PersistentMap.<Namespace>empty().edit();
         namespaces.forEach((name, namespace) -> {
-            boolean isSeal = SystemNamespaces.isSealed(name) && !seals().isEmpty();
+            boolean isSeal = SystemNamespaces.isSealRecord(name) && !seals().isEmpty();
             if (namespace.size() > 0 && (isSeal || !SystemNamespaces.isReserved(name))) {
                 bare.put(name, namespace.withoutHistory());
             }

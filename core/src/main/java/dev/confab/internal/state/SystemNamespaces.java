@@ -47,12 +47,12 @@ public final class SystemNamespaces {
     private SystemNamespaces() {}
 
     /** Holds the public key of that sealed prefix. */
-    public static String sealed(String prefix) {
+    public static String sealRecord(String prefix) {
         return SEALED + prefix;
     }
 
-    /** Whether it is one of {@link #sealed}. */
-    public static boolean isSealed(String namespace) {
+    /** Whether it is one of {@link #sealRecord}. */
+    public static boolean isSealRecord(String namespace) {
         return namespace.startsWith(SEALED);
     }
 

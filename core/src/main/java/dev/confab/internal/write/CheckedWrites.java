@@ -295,7 +295,7 @@ public final class CheckedWrites {
     private static boolean isSealedAfter(long revision, State state, String namespace) {
         Seal seal = state.seals().of(namespace);
         return seal != null
-                && state.namespace(SystemNamespaces.sealed(seal.prefix())).revision() > revision;
+                && state.namespace(SystemNamespaces.sealRecord(seal.prefix())).revision() > revision;
     }
 
     private static Throwable unwrapped(@Nullable Throwable failure) {

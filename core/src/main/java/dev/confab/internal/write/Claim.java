@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The sealed keys that a write has to itself until it ends. Such a write may have to be made again, with another key or other stored
+ * The sealed keys that a write locks until it ends. Such a write may have to be made again, with another key or other stored
  * values, and must not then overwrite a later one. Guarded by its {@link WriteQueue}.
  */
 final class Claim {
@@ -27,7 +27,7 @@ final class Claim {
     static Claim of(Command command, State state, Keyring keyring) {
         Claim claim = new Claim();
         for (Operation operation : Edits.operations(command)) {
-            claim.isOfEverything |= SystemNamespaces.isSealed(operation.namespace());
+            claim.isOfEverything |= SystemNamespaces.isSealRecord(operation.namespace());
         }
         if (SealedWrite.isConcerned(state, keyring, command)) {
             Edits.operations(command).forEach(each -> claim.add(each.namespace(), each.key(), state, keyring));

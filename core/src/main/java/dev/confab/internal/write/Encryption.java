@@ -23,13 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Encryption {
 
-    private static final int HEADER_CHARS = 27;
-
-    /** The encapsulated key and the tag. */
-    private static final int OVERHEAD_BYTES = 48;
-
-    private static final int BLOCK_BYTES = 32;
-
     private final Keyring keyring;
     private final Map<Value, Optional<String>> opened = new HashMap<>();
     private final Map<Value, String> sealed = new HashMap<>();
@@ -151,24 +144,14 @@ public final class Encryption {
 
     private static void requireFits(long valueBytesMax, String key, String plaintext) {
         long bytes = plaintext.getBytes(UTF_8).length;
-        if (sealedBytes(bytes) > valueBytesMax) {
+        if (Envelope.sealedBytes(bytes) > valueBytesMax) {
             throw new LimitExceededException(
                     Limit.VALUE_BYTES,
                     valueBytesMax,
-                    sealedBytes(bytes),
+                    Envelope.sealedBytes(bytes),
                     "the encrypted value of " + NameRules.abbreviated(key),
-                    "a sealed value may have at most " + plaintextBytesMax(valueBytesMax)
+                    "a sealed value may have at most " + Envelope.plaintextBytesMax(valueBytesMax)
                             + " bytes of plaintext, and this has " + bytes + "; make it smaller or split it");
         }
-    }
-
-    static long sealedBytes(long plaintextBytes) {
-        long encrypted = OVERHEAD_BYTES + (plaintextBytes / BLOCK_BYTES + 1) * BLOCK_BYTES;
-        return HEADER_CHARS + (encrypted + 2) / 3 * 4;
-    }
-
-    static long plaintextBytesMax(long valueBytesMax) {
-        long padded = (valueBytesMax - HEADER_CHARS) / 4 * 3 - OVERHEAD_BYTES;
-        return Math.max(0, padded / BLOCK_BYTES * BLOCK_BYTES - 1);
     }
 }

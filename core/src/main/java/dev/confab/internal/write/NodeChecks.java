@@ -322,7 +322,7 @@ public final class NodeChecks {
         private void mustStayUnsealed(String namespace) {
             if (before.settings().version() >= Rules.SEALING && !before.seals().covers(namespace)) {
                 for (int end = namespace.length(); end > 0; end = namespace.lastIndexOf('/', end - 1)) {
-                    mustStay(SystemNamespaces.sealed(namespace.substring(0, end)));
+                    mustStay(SystemNamespaces.sealRecord(namespace.substring(0, end)));
                 }
             }
         }

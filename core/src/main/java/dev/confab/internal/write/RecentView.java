@@ -27,7 +27,7 @@ public final class RecentView {
     private final long startedNanos;
     private volatile long recentUntilNanos;
 
-    /** The replica has all that was acknowledged longer ago; see {@link dev.confab.internal.gossip.ViewAge}. */
+    /** The age of the replica's last confirmed state; see {@link dev.confab.internal.gossip.ViewAge}. */
     public interface Age {
 
         /** Empty if nobody has confirmed a view of that epoch. */

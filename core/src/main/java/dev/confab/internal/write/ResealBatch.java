@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * One transaction that seals values of a namespace to its present key. The values are ciphertext, so no rule stands against them. Its
+ * One transaction that seals values of a namespace to its present key. The values are ciphertext, so the schema is not checked. Its
  * conditions fail if a value or the candidates have changed; a temporary value changes the version too. After a rotation voters
  * refuse it. Immutable.
  *
@@ -76,13 +76,13 @@ public record ResealBatch(Command.Update command, int taken) {
                             ? Envelope.DAMAGED
                             : "this node lacks that key; reseal on a node with unseal(...) and that key");
         }
-        long bytesMax = Encryption.plaintextBytesMax(state.settings().limits().max(Limit.VALUE_BYTES));
+        long bytesMax = Envelope.plaintextBytesMax(state.settings().limits().max(Limit.VALUE_BYTES));
         return plaintext.getBytes(UTF_8).length > bytesMax
                 ? Optional.of("a sealed value may have at most " + bytesMax + " bytes; split it, or raise VALUE_BYTES")
                 : Optional.empty();
     }
 
     private static long bytes(String key, String plaintext) {
-        return key.getBytes(UTF_8).length + Encryption.sealedBytes(plaintext.getBytes(UTF_8).length);
+        return key.getBytes(UTF_8).length + Envelope.sealedBytes(plaintext.getBytes(UTF_8).length);
     }
 }

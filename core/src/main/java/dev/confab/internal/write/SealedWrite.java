@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class SealedWrite {
 
     /**
-     * For so many attempts any change of a namespace leads to another attempt. After them only the values that rules have read must stay,
+     * During this many attempts, any change of a namespace causes a retry. After them only the values that rules have read must stay,
      * or a busy namespace would never take the write. A value that another node has just written too may then count as a change.
      */
     static final int STRICT_ATTEMPTS_MAX = 10;
@@ -73,7 +73,7 @@ final class SealedWrite {
                 edits.keySet().stream().map(Edits::owner).distinct().toList()) {
             Seal seal = state.seals().of(namespace);
             if (seal != null) {
-                mustStay(SystemNamespaces.sealed(seal.prefix()));
+                mustStay(SystemNamespaces.sealRecord(seal.prefix()));
                 mustStay(SystemNamespaces.schema(namespace));
                 check(
                         plain,

@@ -69,7 +69,7 @@ final class SteppedOpening {
 
     void sealTo(SealKey key) {
         String raw = Base64.getEncoder().encodeToString(key.publicKey().toRaw());
-        write(SystemNamespaces.sealed(PREFIX), "public-key", raw);
+        write(SystemNamespaces.sealRecord(PREFIX), "public-key", raw);
     }
 
     void write(String namespace, String key, @Nullable String value) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 final class SealedPrefixTest {
 
     private static final String ACME = "prod/acme";
-    private static final String RECORD = SystemNamespaces.sealed(ACME);
+    private static final String RECORD = SystemNamespaces.sealRecord(ACME);
     private static final String RULES = SystemNamespaces.schema(SHOP);
     private static final Instant LATER = NOON.plus(Duration.ofDays(1));
     private static final Duration HOUR = Duration.ofHours(1);
@@ -310,7 +310,7 @@ final class SealedPrefixTest {
     }
 
     private static Operation record(String prefix, String value) {
-        return new Operation.Put(SystemNamespaces.sealed(prefix), "public-key", value);
+        return new Operation.Put(SystemNamespaces.sealRecord(prefix), "public-key", value);
     }
 
     private static byte[] raw(int key) {

@@ -3,6 +3,7 @@ package dev.confab.internal.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.internal.seal.Envelope;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
@@ -339,9 +340,9 @@ final class SealedWriteTest {
         for (int bytes = 0; bytes < 100; bytes += 3) {
             long sealed = FIRST.publicKey().seal(APP, "k", "x".repeat(bytes)).length();
 
-            assertThat(Encryption.sealedBytes(bytes)).isEqualTo(sealed);
-            assertThat(Encryption.plaintextBytesMax(sealed)).isEqualTo(bytes | 31);
-            assertThat(Encryption.plaintextBytesMax(sealed - 1)).isEqualTo(Math.max(0, (bytes | 31) - 32));
+            assertThat(Envelope.sealedBytes(bytes)).isEqualTo(sealed);
+            assertThat(Envelope.plaintextBytesMax(sealed)).isEqualTo(bytes | 31);
+            assertThat(Envelope.plaintextBytesMax(sealed - 1)).isEqualTo(Math.max(0, (bytes | 31) - 32));
         }
     }
 

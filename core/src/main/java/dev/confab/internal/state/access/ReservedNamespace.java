@@ -21,7 +21,7 @@ enum ReservedNamespace {
     // lost the right.
     GRANTS(SystemNamespaces.access(""), CommandKind.UPDATE),
     ACCESS_MODE(SystemNamespaces.ACCESS_MODE, CommandKind.UPDATE),
-    SEALS(SystemNamespaces.sealed(""), CommandKind.UPDATE),
+    SEALS(SystemNamespaces.sealRecord(""), CommandKind.UPDATE),
     ROLLOUTS(SystemNamespaces.ROLLOUTS),
     ENDED_ROLLOUTS(SystemNamespaces.ENDED_ROLLOUTS),
     CANDIDATES(SystemNamespaces.candidates("")),

@@ -23,7 +23,7 @@ public final class SealChange {
     /** Returns what forbids a command that is not {@link Command.Checked}; empty also if it changes no record. */
     public static Optional<Violation> obstacle(State state, Command command) {
         return namespaces(command)
-                .filter(SystemNamespaces::isSealed)
+                .filter(SystemNamespaces::isSealRecord)
                 .findFirst()
                 .flatMap(place -> obstacle(state, command, SystemNamespaces.subject(place)));
     }
@@ -73,7 +73,7 @@ public final class SealChange {
                 .findFirst()
                 .flatMap(below -> violation(
                         prefix,
-                        "above no sealed prefix",
+                        "free of sealed prefixes",
                         "above " + NameRules.abbreviated(below.prefix())
                                 + "; prefixes do not nest, so seal the namespaces beside that one separately"));
     }
@@ -92,12 +92,12 @@ public final class SealChange {
                 .flatMap(first -> violation(
                         prefix,
                         "free of scheduled changes and temporary values when it is first sealed",
-                        "waiting for " + ongoing.pending().size() + ", the first due at "
+                        "in use by " + ongoing.pending().size() + " of them, the first due at "
                                 + first.entry().due() + "; wait for them or cancel them"));
     }
 
     private static Optional<Violation> violation(String prefix, String expected, String came) {
         return Optional.of(
-                new Violation(SystemNamespaces.sealed(prefix), Seals.PUBLIC_KEY, Seals.PUBLIC_KEY, expected, came));
+                new Violation(SystemNamespaces.sealRecord(prefix), Seals.PUBLIC_KEY, Seals.PUBLIC_KEY, expected, came));
     }
 }

@@ -10,7 +10,7 @@ public final class SealedText {
 
     private static final String START = "{sealed:1:";
     private static final int KEY_ID_BYTES = 8;
-    private static final int HEADER_CHARS = START.length() + 2 * KEY_ID_BYTES + 1;
+    public static final int HEADER_CHARS = START.length() + 2 * KEY_ID_BYTES + 1;
     private static final Pattern HEADER = Pattern.compile(Pattern.quote(START) + "[0-9a-f]{16}}");
 
     private SealedText() {}

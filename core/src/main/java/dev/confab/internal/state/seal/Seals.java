@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The sealed prefixes of one state; get them from {@link State#seals}. Before {@link Rules#SEALING} there are none. Immutable. */
 public final class Seals {
 
-    /** The only key of {@link SystemNamespaces#sealed}. */
+    /** The only key of {@link SystemNamespaces#sealRecord}. */
     static final String PUBLIC_KEY = "public-key";
 
     public static final Seals NONE = new Seals(Collections.emptySortedMap());
@@ -36,7 +36,7 @@ public final class Seals {
         }
         SortedMap<String, Seal> found = new TreeMap<>();
         state.forEachNamespace((name, namespace) -> {
-            String publicKey = SystemNamespaces.isSealed(name) ? namespace.value(PUBLIC_KEY) : null;
+            String publicKey = SystemNamespaces.isSealRecord(name) ? namespace.value(PUBLIC_KEY) : null;
             if (publicKey != null) {
                 Seal.parse(SystemNamespaces.subject(name), publicKey).ifPresent(seal -> found.put(seal.prefix(), seal));
             }
@@ -46,7 +46,7 @@ public final class Seals {
 
     /** Returns the command that seals the prefix to that raw public key, in place of its present one. */
     public static Command seal(String prefix, byte[] publicKey) {
-        String place = SystemNamespaces.sealed(Prefixes.require(prefix));
+        String place = SystemNamespaces.sealRecord(Prefixes.require(prefix));
         Operation put = new Operation.Put(place, PUBLIC_KEY, Base64.getEncoder().encodeToString(publicKey));
         return new Command.Update(List.of(), List.of(put), true);
     }

@@ -8,23 +8,23 @@ import java.util.List;
  * What the upgrade to {@link Rules#GRANTS} removes. Before it any member could write reserved namespaces, and so plant a grant or a seal,
  * or a schedule, a temporary value or a candidate that writes one later. No API makes any of these. Pure.
  */
-final class PlantedGrants {
+final class PlantedRecords {
 
-    private PlantedGrants() {}
+    private PlantedRecords() {}
 
     static List<Change> removals(State state) {
         List<Change> removals = new ArrayList<>();
         for (String name : state.namespaceNames()) {
             boolean writesLater = SystemNamespaces.isExpiry(name) || SystemNamespaces.isCandidates(name);
             if (Grants.isStoredIn(name)
-                    || SystemNamespaces.isSealed(name)
+                    || SystemNamespaces.isSealRecord(name)
                     || (writesLater && SystemNamespaces.isReserved(SystemNamespaces.subject(name)))) {
                 state.namespace(name).keys().forEach(key -> removals.add(state.change(name, key, null)));
             }
         }
         state.namespace(SystemNamespaces.SCHEDULED).toMap().forEach((id, text) -> {
             if (ScheduleIndex.scheduled(state, id).isPresent()
-                    && PendingText.operations(text).stream().anyMatch(PlantedGrants::isPlanted)) {
+                    && PendingText.operations(text).stream().anyMatch(PlantedRecords::isPlanted)) {
                 removals.add(state.change(SystemNamespaces.SCHEDULED, id, null));
             }
         });

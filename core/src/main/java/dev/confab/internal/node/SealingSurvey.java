@@ -1,4 +1,4 @@
-package dev.confab.internal.permissions;
+package dev.confab.internal.node;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Gossip;

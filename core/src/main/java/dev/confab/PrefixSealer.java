@@ -1,8 +1,9 @@
-package dev.confab.internal.node;
+package dev.confab;
 
 import dev.confab.access.PermissionDeniedException;
 import dev.confab.internal.concurrent.Failures;
-import dev.confab.internal.permissions.SealingSurvey;
+import dev.confab.internal.node.Node;
+import dev.confab.internal.node.SealingSurvey;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.seal.Prefixes;
@@ -14,13 +15,12 @@ import dev.confab.model.InvalidValueException;
 import dev.confab.model.Outcome;
 import dev.confab.schema.Violation;
 import dev.confab.sealing.PublicSealKey;
-import dev.confab.sealing.SealReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Seals a prefix to a key, and finds out what is left to do. Immutable. */
-public final class PrefixSealer {
+final class PrefixSealer {
 
     private static final Log log = Log.of(PrefixSealer.class);
 
@@ -28,14 +28,14 @@ public final class PrefixSealer {
     private final String prefix;
     private final PublicSealKey key;
 
-    public PrefixSealer(Node node, String prefix, PublicSealKey key) {
+    PrefixSealer(Node node, String prefix, PublicSealKey key) {
         this.node = node;
         this.prefix = prefix;
         this.key = key;
     }
 
     /** Asks the other nodes first, so that nothing can fail once the prefix is sealed. */
-    public CompletableFuture<SealReport> seal(Requester by, Duration deadline) {
+    CompletableFuture<SealResult> seal(Requester by, Duration deadline) {
         return node.permissions()
                 .requireGrantRules(deadline, () -> node.surveys().sealing())
                 .thenCompose(nodes -> write(by, deadline)
@@ -65,7 +65,7 @@ public final class PrefixSealer {
         return failure;
     }
 
-    private SealReport report(Outcome outcome, SealingSurvey.Result nodes) {
+    private SealResult report(Outcome outcome, SealingSurvey.Result nodes) {
         if (!nodes.older().isEmpty()) {
             log.warn(
                     "[{}] {} is sealed, but {} run a release before 0.3.0: they give applications ciphertext as if it were"
@@ -75,15 +75,15 @@ public final class PrefixSealer {
                     nodes.older());
         }
         int plaintext = 0;
-        int onOtherKeys = 0;
+        int onOldKeys = 0;
         for (String value : values(node.replica().state())) {
             if (!SealedText.isSealed(value)) {
                 plaintext++;
             } else if (!SealedText.keyIdOf(value).equals(key.id())) {
-                onOtherKeys++;
+                onOldKeys++;
             }
         }
-        return new SealReport(outcome, plaintext, onOtherKeys, nodes.older(), nodes.silent());
+        return new SealResult(outcome, plaintext, onOldKeys, nodes.older(), nodes.silent());
     }
 
     private List<String> values(State state) {

@@ -1,27 +1,26 @@
-package dev.confab.sealing;
+package dev.confab;
 
 import dev.confab.model.Outcome;
 import java.util.List;
 
 /** What sealing a prefix did, and what is left to do. Immutable. */
-public final class SealReport {
+public final class SealResult {
 
     private final Outcome outcome;
     private final int plaintextValues;
-    private final int valuesOnOtherKeys;
+    private final int valuesOnOldKeys;
     private final List<String> olderNodes;
     private final List<String> silentNodes;
 
-    /** For Confab, and for tests of applications. */
-    public SealReport(
+    SealResult(
             Outcome outcome,
             int plaintextValues,
-            int valuesOnOtherKeys,
+            int valuesOnOldKeys,
             List<String> olderNodes,
             List<String> silentNodes) {
         this.outcome = outcome;
         this.plaintextValues = plaintextValues;
-        this.valuesOnOtherKeys = valuesOnOtherKeys;
+        this.valuesOnOldKeys = valuesOnOldKeys;
         this.olderNodes = List.copyOf(olderNodes);
         this.silentNodes = List.copyOf(silentNodes);
     }
@@ -36,14 +35,14 @@ public final class SealReport {
         return plaintextValues;
     }
 
-    /** How many present values under the prefix are encrypted to another key. */
-    public int valuesOnOtherKeys() {
-        return valuesOnOtherKeys;
+    /** How many present values under the prefix are encrypted to an earlier key. */
+    public int valuesOnOldKeys() {
+        return valuesOnOldKeys;
     }
 
     /** Whether there are values of either kind, which {@code reseal()} encrypts to the key. */
     public boolean needsReseal() {
-        return plaintextValues > 0 || valuesOnOtherKeys > 0;
+        return plaintextValues > 0 || valuesOnOldKeys > 0;
     }
 
     /**
@@ -61,7 +60,7 @@ public final class SealReport {
 
     @Override
     public String toString() {
-        return "SealReport[outcome=" + outcome + ", plaintextValues=" + plaintextValues + ", valuesOnOtherKeys="
-                + valuesOnOtherKeys + ", olderNodes=" + olderNodes + ", silentNodes=" + silentNodes + "]";
+        return "SealResult[outcome=" + outcome + ", plaintextValues=" + plaintextValues + ", valuesOnOldKeys="
+                + valuesOnOldKeys + ", olderNodes=" + olderNodes + ", silentNodes=" + silentNodes + "]";
     }
 }
