@@ -8,6 +8,7 @@ import java.nio.charset.CharacterCodingException;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Format 1 of a sealed value. The plaintext is UTF-8, then the byte 0x80, then zeros up to a multiple of 32 bytes. HPKE's {@code info} is
@@ -23,6 +24,7 @@ public final class Envelope {
     private static final int BLOCK_BYTES = 32;
     private static final byte END = (byte) 0x80;
     private static final byte[] NO_AAD = {};
+    private static final Pattern LIKE_A_HEADER = Pattern.compile("[\\s\"']*\\{sealed:\\d+:");
 
     private static volatile boolean hasLibrary;
 
@@ -52,6 +54,19 @@ public final class Envelope {
                     Hpke.open(privateKey, publicKey, place(namespace, key), NO_AAD, SealedText.ciphertextOf(sealed)));
         } catch (GeneralSecurityException | CharacterCodingException | IllegalArgumentException e) {
             return Optional.empty();
+        }
+    }
+
+    /** Whether the text begins like a sealed one, and no key could open it. Needs no library. */
+    public static boolean isAlmostSealed(String text) {
+        if (!SealedText.isSealed(text)) {
+            return LIKE_A_HEADER.matcher(text).lookingAt();
+        }
+        try {
+            int padded = SealedText.ciphertextOf(text).length - Hpke.OVERHEAD_BYTES;
+            return padded <= 0 || padded % BLOCK_BYTES != 0;
+        } catch (IllegalArgumentException e) {
+            return true;
         }
     }
 

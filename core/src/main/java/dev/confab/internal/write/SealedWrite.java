@@ -2,6 +2,7 @@ package dev.confab.internal.write;
 
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.schema.Spellings;
+import dev.confab.internal.seal.Envelope;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Namespace;
@@ -12,6 +13,7 @@ import dev.confab.internal.state.seal.Seal;
 import dev.confab.model.Condition;
 import dev.confab.schema.KeyRule;
 import dev.confab.schema.Rule;
+import dev.confab.schema.Violation;
 import dev.confab.schema.Violations;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -65,9 +67,11 @@ final class SealedWrite {
     /** Returns the command as it may leave this node; throws as {@link Encryption} does. */
     Command encrypt(Command asked) {
         requireNothingToEncryptForSource(asked);
-        Command plain = Edits.isRollback(asked)
-                ? Edits.replaced(asked, (namespace, key, past) -> encryption.restored(state, namespace, key, past))
-                : asked;
+        Command plain = Edits.replaced(
+                asked,
+                Edits.isRollback(asked)
+                        ? (namespace, key, past) -> encryption.restored(state, namespace, key, past)
+                        : this::checkedForm);
         SortedMap<String, SortedMap<String, @Nullable String>> edits = Edits.of(plain, state);
         for (String namespace :
                 edits.keySet().stream().map(Edits::owner).distinct().toList()) {
@@ -83,6 +87,22 @@ final class SealedWrite {
             }
         }
         return Edits.replaced(plain, (namespace, key, value) -> encryption.textToSend(state, namespace, key, value));
+    }
+
+    /** Returns the value. One that is almost a sealed text would be stored unreadable, maybe with plaintext in it, or encrypted twice. */
+    private String checkedForm(String namespace, String key, String value) {
+        if (Envelope.isAlmostSealed(value)
+                && isSecret(state, encryption.keyring(), namespace)
+                && !value.equals(state.namespace(namespace).value(key))) {
+            violations.add(new Violation(
+                    namespace,
+                    key,
+                    key,
+                    "plaintext or a whole sealed text",
+                    "one that only begins like a sealed text: it is cut, of another format, or has quotes or blanks"
+                            + " around it; write the plaintext alone, or exactly what `confab seal` gives"));
+        }
+        return value;
     }
 
     /** A source that did not know the seal yet would commit the SHA-256 of a plaintext file. It checks its files again by itself. */
