@@ -44,10 +44,6 @@ final class Claim {
         }
     }
 
-    boolean isEmpty() {
-        return keys.isEmpty() && !isOfEverything;
-    }
-
     /** Adds another claim to this one, unless they overlap. */
     boolean tryAdd(Claim other) {
         if (isOfEverything

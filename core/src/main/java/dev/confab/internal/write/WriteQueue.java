@@ -32,11 +32,11 @@ final class WriteQueue {
     private final RecentView view;
     private final Function<Command, Claim> claims;
     private final NodeThreads threads;
-    private final PausableClock clock; // does not count the time in which earlier writes are encrypted
+    private final PausableClock clock; // does not count the time in which earlier writes are checked and encrypted
     private final Claim claimed = new Claim();
     private final Set<Waiting> waiting = new LinkedHashSet<>();
     private long waitingChars;
-    private long answeredNanos; // when the leader last decided a write for which others may wait
+    private long answeredNanos; // when the leader last decided a write of this node
     private @Nullable Waiting busy; // the first, while it starts or refreshes the view
     private boolean isClosed;
 
@@ -113,15 +113,12 @@ final class WriteQueue {
         waitingChars += write.chars;
         write.timer = threads.later(write.deadline, () -> expire(write));
         if (waiting.size() == 1) {
-            threads.checks().execute(this::advance);
+            advanceLater();
         }
         return write.result;
     }
 
     private CompletableFuture<Outcome> start(Start start, Duration left, Claim claim) {
-        if (claim.isEmpty()) {
-            return start.within(left);
-        }
         CompletableFuture<Outcome> started;
         clock.pause();
         try {
@@ -144,8 +141,20 @@ final class WriteQueue {
         claimed.remove(claim);
         answeredNanos = isAnswered ? clock.nanos() : answeredNanos;
         if (!waiting.isEmpty()) {
-            threads.checks().execute(this::advance);
+            advanceLater();
         }
+    }
+
+    /** Until that step is over the writes wait for this node, not for the leader. */
+    private void advanceLater() {
+        clock.pause();
+        threads.checks().execute(() -> {
+            try {
+                advance();
+            } finally {
+                clock.resume();
+            }
+        });
     }
 
     /** Takes one step for the first write. */
@@ -196,7 +205,7 @@ final class WriteQueue {
         if (isDone) {
             remove(first);
         }
-        threads.checks().execute(this::advance);
+        advanceLater();
     }
 
     private void expire(Waiting write) {
@@ -210,7 +219,7 @@ final class WriteQueue {
             remove(write);
         }
         write.result.completeExceptionally(notWritten("no leader answered within the deadline"));
-        threads.checks().execute(this::advance);
+        advanceLater();
     }
 
     private void remove(Waiting write) {

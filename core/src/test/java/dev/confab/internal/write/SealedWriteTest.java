@@ -320,6 +320,88 @@ final class SealedWriteTest {
     }
 
     @Test
+    void shouldNotFailAWriteThatWaitsOnlyForThisNodesChecks() {
+        TestWriters.Path fresh = cluster.start(Keyring.EMPTY);
+        fresh.pull();
+        fresh.stopClock();
+        CompletableFuture<Void> checks = cluster.occupyChecks();
+
+        CompletableFuture<Outcome> written = fresh.write(put("open", "a", "3"), Duration.ofMillis(10));
+        fresh.skippedNanos.set(Duration.ofSeconds(1).toNanos());
+        cluster.awaitTimers(Duration.ofMillis(50));
+        checks.complete(null);
+
+        assertThat(written.join()).isInstanceOf(Outcome.Committed.class);
+    }
+
+    @Test
+    void shouldNotFailAWaitingWriteWhileTheLeaderAnswersEarlierOnes() {
+        long stepNanos = Duration.ofMillis(8).toNanos();
+        withKey.stopClock();
+        CompletableFuture<Void> firstBatch = withKey.hold();
+        CompletableFuture<Outcome> unrelated = withKey.write(put("open", "a", "3"));
+        CompletableFuture<Outcome> earlier = withKey.write(put(APP, "k", "earlier"));
+        CompletableFuture<Outcome> later = withKey.write(put(APP, "k", "later"), Duration.ofMillis(10));
+        cluster.awaitTimers(Duration.ofMillis(15));
+
+        withKey.skippedNanos.addAndGet(stepNanos);
+        CompletableFuture<Void> secondBatch = withKey.hold();
+        firstBatch.complete(null);
+        unrelated.join();
+        withKey.skippedNanos.addAndGet(stepNanos);
+        cluster.awaitTimers(Duration.ofMillis(50));
+        secondBatch.complete(null);
+
+        assertThat(earlier.join().revision()).isLessThan(later.join().revision());
+    }
+
+    @Test
+    void shouldSendNothingThatIsAlmostASealedText() {
+        String sealed = FIRST.publicKey().seal(APP, "k", "x");
+        String header = "{sealed:1:" + FIRST.id() + "}";
+        TestWriters.Path early = cluster.start(Keyring.EMPTY.with("later", FIRST));
+
+        for (String text : List.of(
+                header,
+                header + SECRET,
+                sealed + "\n",
+                sealed.substring(0, sealed.length() - 4),
+                " " + sealed,
+                '"' + sealed + '"',
+                sealed.replace(FIRST.id(), "0123456789ABCDEF"),
+                sealed.replace(":1:", ":2:"))) {
+            assertThat(violations(withoutKey.write(put(APP, "k", text))))
+                    .singleElement()
+                    .asString()
+                    .contains("acme/app k", "quotes or blanks")
+                    .doesNotContain(SECRET);
+            assertThat(admin.write(put("open", "k", text)).join()).isInstanceOf(Outcome.Committed.class);
+        }
+        assertThat(violations(early.write(put("later", "k", header + SECRET)))).hasSize(1);
+        assertThat(withoutKey.sent).noneMatch(bytes -> bytes.contains("{sealed:"));
+        assertThat(early.sent).noneMatch(bytes -> bytes.contains("{sealed:"));
+        for (String text : List.of(sealed, "{sealed: true}", "see " + sealed)) {
+            assertThat(withoutKey.write(put(APP, "k", text)).join()).isInstanceOf(Outcome.Committed.class);
+        }
+    }
+
+    @Test
+    void shouldLetAnImportKeepAndARollbackRestoreATextThatIsAlmostSealed() {
+        String cut = "{sealed:1:" + FIRST.id() + "}AAAA";
+        admin.write(put("later", "k", cut)).join();
+        sealTo("later", FIRST);
+        Command.Assign same = Command.Assign.of("later", ImportMode.REPLACE, Map.of("k", cut));
+        Assignment note = new Assignment(SystemNamespaces.ROLLBACKS, ImportMode.MERGE, new TreeMap<>());
+
+        assertThat(admin.write(same).join()).isInstanceOf(Outcome.Unchanged.class);
+        admin.write(put("later", "k", SECRET)).join();
+        assertThat(admin.write(new Command.Assign(
+                                List.of(), List.of(same.assignments().get(0), note)))
+                        .join())
+                .isInstanceOf(Outcome.Committed.class);
+    }
+
+    @Test
     void shouldNotCountTimeWhileAnybodyPausesTheClockOfWaitingWrites() {
         AtomicLong time = new AtomicLong(5);
         PausableClock clock = new PausableClock(time::get);

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /** The write paths of several nodes over one ledger. A replica learns only what its own writes make it pull, so it is often old. */
 final class TestWriters implements AutoCloseable {
@@ -52,6 +53,20 @@ final class TestWriters implements AutoCloseable {
         return new Path(keyring);
     }
 
+    /** Keeps the thread for checks busy until the result is completed. */
+    CompletableFuture<Void> occupyChecks() {
+        CompletableFuture<Void> gate = new CompletableFuture<>();
+        threads.checks().execute(gate::join);
+        return gate;
+    }
+
+    /** Returns when the timers that are due within that time have run. */
+    void awaitTimers(Duration within) {
+        CompletableFuture<Void> last = new CompletableFuture<>();
+        threads.later(within, () -> last.complete(null));
+        last.join();
+    }
+
     @Override
     public void close() {
         threads.end(System.nanoTime() + LONG.toNanos());
@@ -65,6 +80,7 @@ final class TestWriters implements AutoCloseable {
         final AtomicLong skippedNanos = new AtomicLong();
         final CheckedWrites writes;
         volatile OptionalLong viewAgeNanos = OptionalLong.empty();
+        private volatile LongSupplier nanoTime = System::nanoTime;
         private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
 
         private Path(Keyring keyring) {
@@ -81,7 +97,13 @@ final class TestWriters implements AutoCloseable {
         }
 
         private long now() {
-            return System.nanoTime() + skippedNanos.get();
+            return nanoTime.getAsLong() + skippedNanos.get();
+        }
+
+        /** From now on only {@link #skippedNanos} moves its clock. */
+        void stopClock() {
+            long stopped = System.nanoTime();
+            nanoTime = () -> stopped;
         }
 
         private CompletableFuture<List<Answer>> deliver(byte[] items, BearerToken token, Duration atMost) {
