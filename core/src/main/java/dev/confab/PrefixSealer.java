@@ -4,6 +4,7 @@ import dev.confab.access.PermissionDeniedException;
 import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.node.SealingSurvey;
+import dev.confab.internal.seal.X25519Keys;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.seal.Prefixes;
@@ -29,18 +30,19 @@ final class PrefixSealer {
     private final PublicSealKey key;
 
     PrefixSealer(Node node, String prefix, PublicSealKey key) {
+        X25519Keys.requireStrong(key.toRaw());
         this.node = node;
         this.prefix = prefix;
         this.key = key;
     }
 
-    /** Asks the other nodes first, so that nothing can fail once the prefix is sealed. */
+    /** Writes first, so that all later writes of this node are encrypted, also if they do not wait for the result. */
     CompletableFuture<SealResult> seal(Requester by, Duration deadline) {
-        return node.permissions()
-                .requireGrantRules(deadline, () -> node.surveys().sealing())
-                .thenCompose(nodes -> write(by, deadline)
+        return write(by, deadline)
+                .thenCompose(outcome -> node.surveys()
+                        .sealing()
                         .thenApplyAsync(
-                                outcome -> report(outcome, nodes), node.calls().steps()));
+                                nodes -> report(outcome, nodes), node.calls().steps()));
     }
 
     private CompletableFuture<Outcome> write(Requester by, Duration deadline) {

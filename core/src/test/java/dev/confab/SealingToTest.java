@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,33 @@ final class SealingToTest {
             assertThatThrownBy(() -> confab.sealing("test").to(KEY).join())
                     .hasCauseInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("temporary values");
+        }
+    }
+
+    @Test
+    void shouldRefuseAKeyToWhichNothingCanBeEncrypted() {
+        try (Confab confab = Confab.startInMemory()) {
+            assertThatThrownBy(() -> confab.sealing(ACME).to(PublicSealKey.raw(new byte[32])))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("weak key");
+            assertThat(confab.sealedPrefixes()).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("cluster")
+    void shouldEncryptAWriteThatDoesNotWaitForTheSealingBeforeIt() {
+        try (TestCluster cluster = TestCluster.of(home, 1).startAll()) {
+            cluster.join("other");
+            Confab voter = cluster.node(0);
+
+            CompletableFuture<SealResult> sealed = voter.sealing(ACME).to(KEY);
+            Outcome written = voter.map(ORDERS).put("password", "s3cret").join();
+
+            assertThat(written.revision()).isGreaterThan(sealed.join().outcome().revision());
+            assertThat(PAIR.key()
+                            .open(ORDERS, "password", voter.map(ORDERS).toMap().get("password")))
+                    .isEqualTo("s3cret");
         }
     }
 

@@ -57,14 +57,32 @@ public final class X25519Keys {
         }
     }
 
+    /** Throws an {@link IllegalArgumentException} if that raw public key is a point of small order, such as all zeros. */
+    public static void requireStrong(byte[] publicKey) {
+        byte[] bigEndian = new byte[KEY_BYTES];
+        for (int i = 0; i < KEY_BYTES; i++) {
+            bigEndian[i] = publicKey[KEY_BYTES - 1 - i];
+        }
+        bigEndian[0] &= Byte.MAX_VALUE; // RFC 7748, section 5
+        try {
+            multiply(new byte[KEY_BYTES], point(new BigInteger(bigEndian)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalArgumentException("expected the X25519 public key of a key pair, found " + found(e)
+                    + "; make a pair with: openssl genpkey -algorithm X25519 -out name.key");
+        }
+    }
+
     /** Returns the public key of a private one (RFC 7748, section 6.1). */
     public static byte[] publicKeyOf(byte[] privateKey) {
         try {
-            return multiply(
-                    privateKey, factory().generatePublic(new XECPublicKeySpec(NamedParameterSpec.X25519, BASE_POINT)));
+            return multiply(privateKey, point(BASE_POINT));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the JDK must support X25519", e);
         }
+    }
+
+    private static PublicKey point(BigInteger u) throws GeneralSecurityException {
+        return factory().generatePublic(new XECPublicKeySpec(NamedParameterSpec.X25519, u));
     }
 
     private static byte[] multiply(byte[] scalar, PublicKey point) throws GeneralSecurityException {

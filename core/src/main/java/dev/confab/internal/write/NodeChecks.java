@@ -17,6 +17,7 @@ import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.validation.JsonFault;
 import dev.confab.model.Condition;
 import dev.confab.model.LimitExceededException;
+import dev.confab.model.RulesUpgradeRequiredException;
 import dev.confab.schema.JsonSchemaRule;
 import dev.confab.schema.KeyRule;
 import dev.confab.schema.Rule;
@@ -51,7 +52,7 @@ public final class NodeChecks {
      * What was seen of a command in one state. Immutable, but for the violations, which are its own.
      *
      * @param command as it is sent: encrypted, and with what has to stay as it was seen
-     * @param failure why it cannot be encrypted; then the command does nothing
+     * @param failure why it cannot be encrypted or sent; then the command does nothing
      */
     record Look(
             Command command,
@@ -60,6 +61,10 @@ public final class NodeChecks {
 
         Look(Command command, Violations violations) {
             this(command, violations, null);
+        }
+
+        static Look failed(RuntimeException failure) {
+            return new Look(new Command.Update(List.of(), List.of(), false), new Violations(), failure);
         }
 
         boolean isPassed() {
@@ -73,7 +78,10 @@ public final class NodeChecks {
 
     /** Looks at the command in that state, and encrypts its values under sealed prefixes. */
     Look look(State state, Cause cause, Command command, Encryption encryption, int attempt) {
-        if (!SealedWrite.isConcerned(state, keyring, command)) {
+        int rules = state.settings().version();
+        if (rules < Rules.SEALING && Edits.namespaces(command).anyMatch(SystemNamespaces::isSealRecord)) {
+            return Look.failed(new RulesUpgradeRequiredException(Rules.SEALING, rules));
+        } else if (!SealedWrite.isConcerned(state, keyring, command)) {
             return look(state, cause, command, new Violations());
         }
         SealedWrite sealed = new SealedWrite(state, encryption, new RuleChecker(ruleCache), attempt);
@@ -81,7 +89,7 @@ public final class NodeChecks {
         try {
             encrypted = sealed.encrypt(command);
         } catch (IllegalStateException | LimitExceededException | SealedException e) {
-            return new Look(new Command.Update(List.of(), List.of(), false), new Violations(), e);
+            return Look.failed(e);
         }
         Look look = look(state, cause, encrypted, sealed.violations());
         return new Look(guarded(look.command(), sealed.guards()), look.violations());
