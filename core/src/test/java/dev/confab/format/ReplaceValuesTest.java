@@ -122,6 +122,7 @@ final class ReplaceValuesTest {
     @Test
     void shouldNotQuoteAPasswordThatYamlTakesForSyntax() {
         assertRefused(YAML, "a: *s3cret", "f:1:4: ", "quote a value that begins with *");
+        assertRefused(YAML, "a: {s3cret}", "f:1:11: ", "quote a value that begins with {");
         assertRefused(YAML, "a: !s3cret", "f:1:4: ", "quote a value that begins with !");
     }
 

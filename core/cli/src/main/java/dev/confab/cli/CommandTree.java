@@ -68,7 +68,7 @@ final class CommandTree {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((failure, line) -> complain(console, failure))
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
-                    console.err().print(TokenSource.masked(Failure.text(failure)) + "\n");
+                    console.err().print(Failure.masked(Failure.text(failure)) + "\n");
                     return Failure.exitCode(failure);
                 });
     }
@@ -79,7 +79,7 @@ final class CommandTree {
 
     private static int complain(Console console, ParameterException failure) {
         String command = failure.getCommandLine().getCommandSpec().qualifiedName();
-        console.err().print(TokenSource.masked(message(failure)) + "; see " + command + " --help\n");
+        console.err().print(Failure.masked(message(failure)) + "; see " + command + " --help\n");
         return ExitCode.WRONG_CALL;
     }
 
@@ -92,6 +92,12 @@ final class CommandTree {
             Object command = failure.getCommandLine().getCommand();
             if (command instanceof SealCommand) { // the argument may be the secret
                 return "an argument or option is unknown; a value is never an argument, since ps would show it";
+            }
+            boolean takesValues = command instanceof PutCommand || command instanceof RolloutStartCommand;
+            if (takesValues && !first.matches("--[a-z-]+")) { // so may this one
+                return unmatched.isUnknownOption()
+                        ? "an argument that begins with - is no option, and before a value that begins so must be --"
+                        : "there is one argument too many; quote a value with blanks";
             }
             if (unmatched.isUnknownOption()) {
                 return "there is no option " + first + ", and before a value that begins so must be --";

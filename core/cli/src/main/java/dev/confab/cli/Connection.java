@@ -34,7 +34,7 @@ record Connection(ConfabOptions options, List<String> seeds, Duration timeout) {
         return of(settings, timeout, List.of());
     }
 
-    /** As the other, for a node with those private keys. */
+    /** Returns the connection of a node with those private keys. */
     static Connection of(ConnectionSettings settings, Duration timeout, List<KeyFiles.Fit> keys) {
         ConfabOptions.Builder options = access(settings).node(nodeName()).label(LABEL, LABEL_VALUE);
         keys.forEach(fit -> options.unseal(fit.prefix(), fit.key()));

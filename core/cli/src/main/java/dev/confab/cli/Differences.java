@@ -51,6 +51,9 @@ final class Differences {
 
     /** The violation as text output shows it: the schema itself hides fewer secrets. */
     static Violation shown(Violation violation) {
+        if (Failure.hasExplanation(violation)) {
+            return Failure.withCommands(violation);
+        }
         String came = violation.came();
         boolean isWord = came.equals("missing") || came.equals("(hidden)");
         return new Violation(
@@ -58,6 +61,6 @@ final class Differences {
                 violation.key(),
                 violation.rule(),
                 violation.expected(),
-                isWord ? came : Failure.withCommands(Passwords.shown(violation.key(), came)));
+                isWord ? came : Passwords.shown(violation.key(), came));
     }
 }

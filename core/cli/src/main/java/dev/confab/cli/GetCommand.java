@@ -7,6 +7,7 @@ import dev.confab.internal.text.Escapes;
 import dev.confab.model.VersionedValue;
 import dev.confab.rollout.RolloutStatus;
 import dev.confab.sealing.PublicSealKey;
+import dev.confab.sealing.SealKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,9 +94,13 @@ final class GetCommand extends ClusterCommand {
     }
 
     private String obstacle(String keyId) {
-        return program().keyFiles().find(keyId).isPresent()
-                ? "for another namespace or key, or is damaged; write the value again"
-                : "to the key " + keyId + "; give it with --key-file";
+        List<String> given =
+                program().keyFiles().keys().values().stream().map(SealKey::id).toList();
+        if (given.contains(keyId)) {
+            return "for another namespace or key, or is damaged; write the value again";
+        }
+        String others = given.isEmpty() ? "" : ", and this command has only " + String.join(", ", given);
+        return "to the key " + keyId + others + "; give it with --key-file";
     }
 
     private static Map<String, Object> json(ConfigMap map, String key, VersionedValue found) {

@@ -13,6 +13,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,6 +29,9 @@ final class HistoryCommand extends ClusterCommand {
     private static final int KEYS_SHOWN = 10;
 
     private static final String GRANT = "grant";
+
+    /** What the audit has in place of a value under a sealed prefix. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("<sealed:[0-9a-f]{16}>|<not sealed yet>");
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE")
     private @Nullable String namespace;
@@ -91,7 +96,7 @@ final class HistoryCommand extends ClusterCommand {
             sentences.add(sentence(change));
             Map<String, Object> json = Json.object("what", change.what(), "namespace", change.namespace());
             json.putAll(
-                    change.what().equals(GRANT)
+                    change.what().equals(GRANT) || hasOnlyPlaceholders(change)
                             ? Json.object("key", change.key(), "before", change.before(), "after", change.after())
                             : Secrets.GUESSED.change(change.key(), change.before(), change.after()));
             changes.add(json);
@@ -117,7 +122,15 @@ final class HistoryCommand extends ClusterCommand {
         }
         String what = change.what().equals("value") ? "" : change.what() + " ";
         return what + change.namespace() + " "
-                + Secrets.GUESSED.sentence(change.key(), change.before(), change.after());
+                + (hasOnlyPlaceholders(change)
+                        ? Secrets.plainSentence(change.key(), change.before(), change.after())
+                        : Secrets.GUESSED.sentence(change.key(), change.before(), change.after()));
+    }
+
+    private static boolean hasOnlyPlaceholders(AuditChange change) {
+        List<String> texts =
+                Stream.concat(change.before().stream(), change.after().stream()).toList();
+        return !texts.isEmpty() && texts.stream().allMatch(PLACEHOLDER.asMatchPredicate());
     }
 
     private static String step(AuditChange change, String absent) {

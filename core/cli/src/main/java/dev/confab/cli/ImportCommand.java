@@ -55,6 +55,9 @@ final class ImportCommand extends WriteCommand {
     private Approval approval = new Approval();
 
     @Mixin
+    private SealedOption sealed = new SealedOption();
+
+    @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
     @Mixin
@@ -64,7 +67,9 @@ final class ImportCommand extends WriteCommand {
     Report run(Confab confab, Author author) {
         ImportMode mode = isReplacing ? ImportMode.REPLACE : ImportMode.MERGE;
         ConfigMap map = writeOptions.map(author, namespace);
+        sealed.check(confab, namespace);
         Map<String, String> values = read();
+        SealedOption.warnOfSealedTexts(program(), confab, namespace, values);
         warnOfTemporaryValues(confab, values);
         if (isDryRun) {
             DryRun dryRun = map.dryRunImport(values, mode);

@@ -8,6 +8,7 @@ import dev.confab.model.LimitExceededException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,6 +62,9 @@ final class PutCommand extends WriteCommand {
     private @Nullable Long version;
 
     @Mixin
+    private SealedOption sealed = new SealedOption();
+
+    @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
     @Mixin
@@ -73,7 +77,9 @@ final class PutCommand extends WriteCommand {
                     "--wait cannot wait for a value that takes effect later; leave out --wait or --at");
         }
         Transaction change = writeOptions.transaction(author);
+        sealed.check(confab, namespace);
         String text = text(confab);
+        SealedOption.warnOfSealedTexts(program(), confab, namespace, Map.of(key, text));
         if (expiresAfter == null) {
             change.put(namespace, key, text);
         } else {
@@ -109,6 +115,11 @@ final class PutCommand extends WriteCommand {
         }
         if (value == null && confab.map(namespace).isSealed()) {
             return program().console().askSecret(key);
+        }
+        if (value == null && program().console().isTerminal()) {
+            throw new IllegalArgumentException(
+                    "a value or --file must be given, since only a sealed value is asked for: "
+                            + SealingCommand.notSealed(namespace));
         }
         throw new IllegalArgumentException("a value must be given, or --file with the file that has it, not both;"
                 + " put -- before a value that looks like an option");

@@ -71,6 +71,9 @@ final class RolloutStartCommand extends WriteCommand {
     private boolean isPreview;
 
     @Mixin
+    private SealedOption sealed = new SealedOption();
+
+    @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
     @Mixin
@@ -81,11 +84,14 @@ final class RolloutStartCommand extends WriteCommand {
         if (values.isEmpty() && removed.isEmpty()) {
             throw new IllegalArgumentException("a rollout must have keys: give KEY=VALUE or --remove KEY");
         }
+        sealed.check(confab, namespace);
         Rollout rollout = writeOptions.rollout(author);
         rollout.to(audience()).steps(steps.stream().map(Step::parse).toArray(Step[]::new));
-        values.stream()
-                .map(RolloutStartCommand::pair)
-                .forEach(pair -> rollout.put(namespace, pair.getKey(), pair.getValue()));
+        for (String value : values) {
+            Map.Entry<String, String> pair = pair(value, "an argument without it; quote a value with blanks");
+            SealedOption.warnOfSealedTexts(program(), confab, namespace, Map.ofEntries(pair));
+            rollout.put(namespace, pair.getKey(), pair.getValue());
+        }
         removed.forEach(key -> rollout.remove(namespace, key));
         if (observation != null) {
             rollout.observe(observation);
@@ -111,16 +117,17 @@ final class RolloutStartCommand extends WriteCommand {
     private Audience audience() {
         Audience audience = isForRequests ? Audience.requests() : Audience.nodes();
         for (String label : labels) {
-            Map.Entry<String, String> pair = pair(label);
+            Map.Entry<String, String> pair = pair(label, Escapes.line(label));
             audience = audience.label(pair.getKey(), pair.getValue());
         }
         return audience;
     }
 
-    private static Map.Entry<String, String> pair(String text) {
+    /** The error has {@code shown} in place of the text, which may be a secret. */
+    private static Map.Entry<String, String> pair(String text, String shown) {
         int equals = text.indexOf('=');
         if (equals < 0) {
-            throw new IllegalArgumentException("a name and its value must be joined by =, found " + Escapes.line(text));
+            throw new IllegalArgumentException("a name and its value must be joined by =, found " + shown);
         }
         return Map.entry(text.substring(0, equals), text.substring(equals + 1));
     }

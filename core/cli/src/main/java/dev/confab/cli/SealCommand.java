@@ -4,6 +4,7 @@ import dev.confab.Confab;
 import dev.confab.format.ConfigFile;
 import dev.confab.format.ConfigFormat;
 import dev.confab.format.ConfigFormatException;
+import dev.confab.internal.text.Escapes;
 import dev.confab.sealing.PublicSealKey;
 import java.nio.file.Path;
 import java.util.function.BinaryOperator;
@@ -68,6 +69,10 @@ final class SealCommand extends ProgramCommand {
         if (values != null && TextInput.isStandardInput(values) && program().isJson()) {
             throw new IllegalArgumentException("--values - prints the sealed file, so leave out --json");
         }
+        if (("/" + namespace + "/").contains("//")) {
+            throw new IllegalArgumentException("a namespace must have no empty segment and no slash at its ends, was \""
+                    + Escapes.line(namespace) + "\"; sealed values open only under the exact name");
+        }
         PublicSealKey sealTo = publicKey != null
                 ? PublicSealKey.pem(publicKey)
                 : program().connection().use(this::presentKey);
@@ -110,8 +115,12 @@ final class SealCommand extends ProgramCommand {
     }
 
     private Report sealFile(Sealer sealer, Path source) {
-        byte[] after = sealedBytes(sealer, source, TextInput.format(source, format));
+        ConfigFormat its = TextInput.format(source, format);
+        byte[] after = sealedBytes(sealer, source, its);
         sealer.requireAllSealed();
+        if (its == ConfigFormat.YAML) {
+            sealer.warnOfComments(after);
+        }
         if (TextInput.isStandardInput(source)) {
             program().console().out().writeBytes(after);
             return Report.NOTHING;

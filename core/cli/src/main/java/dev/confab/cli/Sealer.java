@@ -4,6 +4,7 @@ import dev.confab.internal.text.Escapes;
 import dev.confab.model.Limit;
 import dev.confab.sealing.PublicSealKey;
 import dev.confab.sealing.SealedException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,9 @@ final class Sealer {
     private static final Pattern ALMOST_SEALED = Pattern.compile("[\\s\"']*\\{sealed:");
 
     private static final Pattern SURROUNDED = Pattern.compile("(?s)\".*\"|'.*'|.*[ \\t]");
+
+    /** In YAML, {@code pw: abc #def} is the value {@code abc} and a comment. */
+    private static final Pattern COMMENT_AFTER_VALUE = Pattern.compile("\\{sealed:1:\\w+}[\\w+/=]+\"[ \\t]+#\\S");
 
     private final String namespace;
     private final PublicSealKey sealTo;
@@ -54,9 +58,22 @@ final class Sealer {
     /** As {@link #seal}, and warns of what a properties file counts as part of the value: once it is sealed, nobody sees that. */
     String sealProperty(String key, String value) {
         if (SURROUNDED.matcher(value).matches() && !ALMOST_SEALED.matcher(value).lookingAt()) {
-            warn.accept("the quotes around " + key + " or the blanks after it are part of its value");
+            warn.accept("the quotes or trailing blanks in the value of " + key + " are part of the value");
         }
         return seal(key, value);
+    }
+
+    /** Warns of comments in a sealed YAML file that may have been meant as the end of a secret. */
+    void warnOfComments(byte[] yaml) {
+        String text = new String(yaml, StandardCharsets.ISO_8859_1).replace("\0", ""); // ASCII in UTF-16 too
+        List<String> lines = text.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            if (COMMENT_AFTER_VALUE.matcher(lines.get(i)).find()) {
+                warn.accept(
+                        "line " + (i + 1) + ": the text after # is a comment and stays readable; if it is part of the"
+                                + " secret, write the whole value again in quotes");
+            }
+        }
     }
 
     private String reseal(String key, String value, String id) {
@@ -108,8 +125,8 @@ final class Sealer {
 
     Report report(Path file) {
         return Report.done(
-                file + ": " + sealed + " sealed, " + resealed + " resealed, " + kept + " sealed already; key "
-                        + sealTo.id() + "\n",
+                file + ": " + sealed + " sealed, " + resealed + " resealed, " + kept + " sealed already; namespace "
+                        + Escapes.line(namespace) + ", key " + sealTo.id() + "\n",
                 Json.object("file", file.toString(), "sealed", sealed, "resealed", resealed, "kept", kept));
     }
 }

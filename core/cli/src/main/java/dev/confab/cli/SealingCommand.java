@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 
 @Command(
         description = "Lists the prefixes whose values are encrypted, and their keys. Seals, rotates and reseals.",
-        subcommands = {SealingSetCommand.class, SealingResealCommand.class},
+        subcommands = {SealingSetCommand.class, SealingResealCommand.class, SealingIdCommand.class},
         footer = {"", "Example:", "  confab sealing"})
 final class SealingCommand extends ClusterCommand {
 
@@ -32,8 +32,11 @@ final class SealingCommand extends ClusterCommand {
                 .filter(seal -> GrantScope.covers(seal.getKey(), namespace))
                 .map(Map.Entry::getValue)
                 .findFirst()
-                .orElseThrow(() -> new RefusedException(namespace
-                        + " is under no sealed prefix; confab sealing lists them, and confab sealing set seals one"));
+                .orElseThrow(() -> new RefusedException(notSealed(namespace)));
+    }
+
+    static String notSealed(String namespace) {
+        return namespace + " is under no sealed prefix; confab sealing lists them, and confab sealing set seals one";
     }
 
     /** It counts the stored texts. */

@@ -8,6 +8,7 @@ import dev.confab.internal.text.Escapes;
 import dev.confab.sealing.PublicSealKey;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,6 +49,7 @@ final class SealingSetCommand extends WriteCommand {
         PublicSealKey key = PublicSealKey.pem(file);
         Optional<String> before =
                 Optional.ofNullable(confab.sealedPrefixes().get(prefix)).map(PublicSealKey::id);
+        warnOfSharedKey(confab, key);
         if (before.isEmpty()) {
             confirmSealing(confab, key);
         } else if (!before.get().equals(key.id())) {
@@ -67,6 +69,18 @@ final class SealingSetCommand extends WriteCommand {
                                 "onOldKeys", report.valuesOnOldKeys(),
                                 "olderNodes", report.olderNodes(),
                                 "silentNodes", report.silentNodes()));
+    }
+
+    private void warnOfSharedKey(Confab confab, PublicSealKey key) {
+        List<String> others = confab.sealedPrefixes().entrySet().stream()
+                .filter(seal -> seal.getValue().equals(key) && !seal.getKey().equals(prefix))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!others.isEmpty()) {
+            program()
+                    .warn(key.id() + " is the key of " + String.join(", ", others) + ", whose readers could then read "
+                            + prefix + " too");
+        }
     }
 
     private void confirmSealing(Confab confab, PublicSealKey key) {

@@ -71,7 +71,11 @@ enum Secrets {
 
     /** What became of a key, in words: {@code timeout: 300ms -> 500ms}. */
     String sentence(String key, Optional<String> before, Optional<String> after) {
-        return key + ": " + before.map(value -> shown(key, value) + " -> ").orElse("")
-                + after.map(value -> shown(key, value)).orElse("(removed)");
+        return plainSentence(key, before.map(value -> shown(key, value)), after.map(value -> shown(key, value)));
+    }
+
+    /** As {@link #sentence}, for texts that may be shown. */
+    static String plainSentence(String key, Optional<String> before, Optional<String> after) {
+        return key + ": " + before.map(value -> value + " -> ").orElse("") + after.orElse("(removed)");
     }
 }

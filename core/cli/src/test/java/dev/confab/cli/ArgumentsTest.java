@@ -20,7 +20,7 @@ final class ArgumentsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "put ns key -headless                   | no option -headless, and before a value that begins so must be --",
+                "put ns key -headless                   | is no option, and before a value that begins so must be --",
                 "put ns key -h                          | put -- before it",
                 "get ns --help                          | put -- before it",
                 "remove ns a b -h                       | put -- before it",

@@ -74,6 +74,18 @@ class HelpTest {
         assertThat(run("get", "a", "--fro").err()).startsWith("there is no option --fro, ");
     }
 
+    @Test
+    void shouldNotRepeatAnArgumentThatMayBeASecret() {
+        assertThat(run("put", "a", "b", "two", "s3cret").err())
+                .contains("too many")
+                .doesNotContain("s3cret");
+        assertThat(run("put", "a", "b", "-s3cret").err()).contains("must be --").doesNotContain("s3cret");
+        assertThat(run("rollout", "start", "a", "--steps=1", "--s3cret").err())
+                .contains("must be --")
+                .doesNotContain("s3cret");
+        assertThat(run("put", "a", "b", "c", "--fro").err()).contains("no option --fro");
+    }
+
     private static Ended run(String... arguments) {
         return ShopCluster.run("", false, Map.of("HOME", "/nowhere"), arguments);
     }

@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.cli.ShopCluster.Ended;
@@ -9,6 +10,8 @@ import dev.confab.testing.TestSealKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -62,7 +65,7 @@ final class SealCommandTest {
         String sealed = Files.readString(file);
         Ended second = seal("", false, "--values", file.toString(), "--json");
 
-        assertThat(first.out()).contains("3 sealed, 0 resealed, 0 sealed already");
+        assertThat(first.out()).contains("3 sealed, 0 resealed, 0 sealed already; namespace ns, key ");
         assertThat(sealed).contains("# why").doesNotContain("s3cret");
         assertThat(opened(ConfigFile.read(file))).isEqualTo(Map.of("a", "s3cret", "b", "1"));
         assertThat(opened(ConfigFile.read(file, "p"))).isEqualTo(Map.of("a", "s3cret2", "b", "1"));
@@ -106,8 +109,61 @@ final class SealCommandTest {
     void shouldWarnOfQuotesAndBlanksInProperties() {
         assertThat(seal("a=\"1\"\nb=2 \nc=3", false, "--values=-", "--format=properties")
                         .err())
-                .contains("around a or", "around b or")
+                .contains("value of a are", "value of b are")
                 .hasLineCount(2);
+    }
+
+    @Test
+    void shouldWarnOfACommentThatMayBeTheEndOfASecret() {
+        assertThat(seal("a: 1 # why\nb: abc #s3cret\nc: #s3cret\nd: 'e #f'", false, "--values=-", "--format=yaml")
+                        .err())
+                .contains("line 2: ", "line 3: ")
+                .doesNotContain("s3cret")
+                .hasLineCount(2);
+    }
+
+    @Test
+    void shouldRefuseANamespaceWithAnEmptySegment() {
+        for (String namespace : List.of("a/b/", "/a", "a//b", "")) {
+            assertRefused(
+                    run("seal", namespace, "k", "--file=-", "--public-key=" + KEY.writePublic(home.resolve("a.pub"))),
+                    2,
+                    "no empty segment");
+        }
+    }
+
+    @Test
+    void shouldPrintTheIdOfAPublicOrPrivateKey() throws IOException {
+        Ended id = new Ended(0, KEY.key().id() + "\n", "");
+        Path other = Files.writeString(home.resolve("other"), "s3cret");
+
+        assertThat(run("sealing", "id", KEY.writePublic(home.resolve("a.pub")).toString()))
+                .isEqualTo(id);
+        assertThat(run("sealing", "id", KEY.writePrivate(home.resolve("a.key")).toString()))
+                .isEqualTo(id);
+        assertRefused(run("sealing", "id", other.toString()), 2, "other must hold one X25519 key");
+    }
+
+    @Test
+    void shouldNotPrintAPrivateKeyThatWasGivenInPlaceOfItsFile() throws IOException {
+        String pem = Files.readString(KEY.writePrivate(home.resolve("a.key")));
+        String line = pem.lines().toList().get(1);
+        String encoded = Base64.getEncoder().encodeToString(pem.getBytes(UTF_8));
+
+        for (String text : List.of(pem, line, encoded, pem + "\0")) {
+            for (Ended ended : List.of(
+                    run("sealing", "id", text),
+                    run("sealing", "id", "a.key", text),
+                    run("get", "--key-file", text),
+                    ShopCluster.run("", false, Map.of("HOME", home.toString(), "CONFAB_KEY_FILE", text), "get"))) {
+                assertThat(ended.err()).doesNotContain(line.substring(24, 40), encoded.substring(80, 96));
+                assertThat(ended.exitCode()).isNotZero();
+            }
+        }
+    }
+
+    private Ended run(String... arguments) {
+        return ShopCluster.run("", false, Map.of("HOME", home.toString()), arguments);
     }
 
     private static void assertRefused(Ended ended, int exitCode, String... texts) {

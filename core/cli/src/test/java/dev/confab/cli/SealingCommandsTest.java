@@ -2,9 +2,12 @@ package dev.confab.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
 import dev.confab.ConfigMap;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.rollout.Step;
+import dev.confab.settings.Setting;
 import dev.confab.testing.TestSealKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -165,7 +168,7 @@ final class SealingCommandsTest {
         assertThat(keyless.err())
                 .contains(
                         "left: rotate/a url",
-                        "--key-file",
+                        "this command lacks that key; give it with --key-file",
                         "still need the keys " + key.key().id());
         assertThat(keyless.exitCode()).isOne();
 
@@ -173,7 +176,7 @@ final class SealingCommandsTest {
                 .contains("\"complete\":true");
         shop.map("rotate/a").put("url", "other").join();
         String rollback = "rollback rotate/a --to " + beforeRotation;
-        assertThat(output(rollback)).contains(key.key().id(), "--key-file").doesNotContain("unseal(");
+        assertThat(output(rollback)).contains(key.key().id(), "--key-file").doesNotContain("unseal(", "this node");
         assertThat(output(rollback + " --key-file ~/a.key"))
                 .as("only the history has that key")
                 .contains("committed");
@@ -182,6 +185,76 @@ final class SealingCommandsTest {
                 .contains(
                         "SEC-1",
                         "key of rotate: " + key.key().id() + " -> " + next.key().id());
+    }
+
+    @Test
+    void shouldWriteSealedOrNothingAndWarnOfSealedTextElsewhere() throws IOException {
+        sealed("sealed-only");
+        String text = key.publicKey().seal("sealed-only", "a", "s3cret");
+        Files.writeString(home.resolve("a.properties"), "a=" + text);
+
+        for (String command : List.of(
+                "put typo a " + text,
+                "import typo ~/a.properties --dry-run",
+                "rollout start typo a=" + text + " --steps 1 --preview")) {
+            Ended refused = run(command + " --sealed");
+            assertThat(refused.err()).contains("nothing was written: typo is under no sealed prefix");
+            assertThat(refused.exitCode()).isOne();
+            assertThat(run(command).err()).contains("get the sealed text of a without");
+        }
+        assertThat(run("put sealed-only a " + text + " --sealed").err()).isEmpty();
+        assertThat(shop.type("", "put", "typo", "a").err()).contains("typo is under no sealed prefix");
+        assertThat(output("rollout start sealed-only s3cret --steps 1"))
+                .contains("joined by =")
+                .doesNotContain("s3cret");
+    }
+
+    @Test
+    void shouldNameTheKeyOfAnotherPrefix() {
+        sealed("sealed-ours").put("db.password", "s3cret").join();
+        shop.node().sealing("sealed-theirs").to(next.publicKey()).join();
+
+        assertThat(output("history -n 2"))
+                .contains("db.password: <sealed:" + key.key().id() + ">");
+        assertThat(output("get sealed-ours db.password --key-file ~/b.key"))
+                .contains("this command has only " + next.key().id());
+        assertThat(shop.type("n\n", line("sealing set sealed-ours ~/b.pub")).err())
+                .containsSubsequence("is the key of sealed-theirs", "[y/N]");
+    }
+
+    @Test
+    void shouldSayWhatToTypeIfARuleCannotBeChecked() throws IOException {
+        sealed("sealed-rule").put("db.password", "s3cret").join();
+        Files.writeString(home.resolve("a.schema"), "db.password: type=integer");
+
+        for (String options : List.of("", " --dry-run", " --dry-run --json")) {
+            assertThat(output("schema set sealed-rule ~/a.schema" + options))
+                    .contains("this command lacks; give it with --key-file", "--force")
+                    .doesNotContain("unseal(", "force()");
+        }
+        assertThat(output("put sealed-rule db.password {sealed:1:cut")).contains("only begins like a sealed text");
+    }
+
+    @Test
+    void shouldExitWithOneIfAReaderCannotDecryptTheValueItWaitsFor() {
+        sealed("sealed-wait").put("url", "s3cret").join();
+        try (Confab reader = Confab.start(ConfabOptions.builder()
+                .cluster("shop")
+                .node("reader")
+                .listen("127.0.0.1:0")
+                .seeds(List.of(shop.environment().get("CONFAB_SEEDS").split(",", -1)))
+                .unseal("sealed-wait", key.key())
+                .build())) {
+            reader.awaitReady(ShopCluster.PATIENCE);
+            Setting<String> url = reader.map("sealed-wait").setting("url", String.class, "");
+            shop.node().sealing("sealed-wait").to(next.publicKey()).join();
+
+            Ended ended = run("put sealed-wait url other --wait");
+
+            assertThat(ended.out() + ended.err()).contains("reader rejects");
+            assertThat(ended.exitCode()).isOne();
+            assertThat(url.get()).isEqualTo("s3cret");
+        }
     }
 
     private ConfigMap sealed(String prefix) {

@@ -94,7 +94,7 @@ final class TokenSourceTest {
         assertRefused(put(Map.of(), "--token", TOKEN), 2, "ps would show it");
         assertRefused(put(Map.of(), "--token=" + TOKEN), 2, "ps would show it");
         assertRefused(put(Map.of(), "--token-file", TOKEN), 1, "was <token>");
-        assertRefused(put(Map.of(), TOKEN), 2, "<token> is one argument too many");
+        assertRefused(put(Map.of(), TOKEN), 2, "one argument too many");
     }
 
     private static void assertRefused(Ended ended, int exitCode, String text) {

@@ -67,7 +67,7 @@ public final class ValueReplacer {
             throw source.failure(
                     old.at(),
                     "expected a value to replace, found an empty map or list, or a key alone; if the empty text is meant,"
-                            + " write key: \"\", or key= in properties");
+                            + " write key: \"\", or key= in properties; in YAML, quote a value that begins with { or [");
         }
         result.append(source.text(), copied, span.start());
         if (span.start() == span.end() && source.text().charAt(span.start() - 1) != '=') {

@@ -7,6 +7,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.events.Event;
@@ -95,14 +96,17 @@ final class YamlEvents {
         }
     }
 
-    /** The span of a scalar, without the line breaks that end a block. */
+    /** The span of a scalar, without the line breaks that end a block. Null for a key without a colon, as in <code>{word}</code>. */
+    @Nullable
     Span span(Event scalar) {
         int start = index(scalar.getStartMark().orElseThrow());
         int end = index(scalar.getEndMark().orElseThrow());
         while (end > start && " \t\r\n".indexOf(source.text().charAt(end - 1)) >= 0) {
             end--;
         }
-        return new Span(start, end);
+        boolean isKeyAlone =
+                start == end && start > 0 && ":-".indexOf(source.text().charAt(start - 1)) < 0;
+        return isKeyAlone ? null : new Span(start, end);
     }
 
     private int index(Mark mark) {

@@ -1,0 +1,36 @@
+package dev.confab.cli;
+
+import dev.confab.Confab;
+import dev.confab.sealing.PublicSealKey;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Option;
+
+/** The option {@code --sealed}, and the warning for sealed texts that would be stored where nobody decrypts them. */
+final class SealedOption {
+
+    @Option(names = "--sealed", description = "Write nothing unless the namespace is under a sealed prefix.")
+    private boolean isRequired;
+
+    /**
+     * Checks the namespace before a value is read. A prefix stays sealed, so the result still holds at the write.
+     *
+     * @throws RefusedException if the option is given and the namespace is under no sealed prefix
+     */
+    void check(Confab confab, String namespace) {
+        if (isRequired && !confab.map(namespace).isSealed()) {
+            throw new RefusedException("nothing was written: " + SealingCommand.notSealed(namespace));
+        }
+    }
+
+    static void warnOfSealedTexts(ConfabCommand program, Confab confab, String namespace, Map<String, String> values) {
+        List<String> keys = values.entrySet().stream()
+                .filter(entry -> PublicSealKey.idOf(entry.getValue()).isPresent())
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!keys.isEmpty() && !confab.map(namespace).isSealed()) {
+            program.warn(namespace + " is under no sealed prefix, so applications get the sealed text of " + keys.get(0)
+                    + (keys.size() > 1 ? " and " + (keys.size() - 1) + " more" : "") + " without decryption");
+        }
+    }
+}
