@@ -390,13 +390,13 @@ final class SealedWriteTest {
         String cut = "{sealed:1:" + FIRST.id() + "}AAAA";
         admin.write(put("later", "k", cut)).join();
         sealTo("later", FIRST);
-        Command.Assign same = Command.Assign.of("later", ImportMode.REPLACE, Map.of("k", cut));
+        Command.Assign imported = Command.Assign.of("later", ImportMode.REPLACE, Map.of("k", cut, "new", SECRET));
         Assignment note = new Assignment(SystemNamespaces.ROLLBACKS, ImportMode.MERGE, new TreeMap<>());
 
-        assertThat(admin.write(same).join()).isInstanceOf(Outcome.Unchanged.class);
+        assertThat(admin.write(imported).join()).isInstanceOf(Outcome.Committed.class);
         admin.write(put("later", "k", SECRET)).join();
         assertThat(admin.write(new Command.Assign(
-                                List.of(), List.of(same.assignments().get(0), note)))
+                                List.of(), List.of(imported.assignments().get(0), note)))
                         .join())
                 .isInstanceOf(Outcome.Committed.class);
     }
