@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class SecretsExamplesTest {
 
-    private static void unseal(ConfabOptions.Builder options, Path privateKeyFile) {
-        options.unseal("prod/acme", SealKey.pem(privateKeyFile)); // acme.key, on the nodes that read
+    private static void unseal(ConfabOptions.Builder builder, Path privateKeyFile) {
+        builder.unseal("prod/acme", SealKey.pem(privateKeyFile)); // acme.key, in the options of the nodes that read
     }
 
     private static void seal(Confab confab, Path publicKeyFile) {
