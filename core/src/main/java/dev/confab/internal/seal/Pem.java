@@ -21,13 +21,24 @@ public final class Pem {
             Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----(.*?)-----END \\1-----", Pattern.DOTALL);
     private static final Pattern BLANKS = Pattern.compile("\\s|\\\\[rn]|[^\\p{ASCII}]");
 
+    /** PEM, its Base64 line alone, or all of it in Base64 once more, as Kubernetes prints it. No message may repeat these. */
+    private static final Pattern LIKE_A_KEY = Pattern.compile("-----BEGIN|MC4CAQAwBQYDK2V|LS0tLS1CRUdJTi");
+
     private Pem() {}
 
-    /** @throws UncheckedIOException if the file cannot be read */
+    /**
+ * Returns the bytes of a key file.
+ *
+ * @throws UncheckedIOException if it cannot be read
+ * @throws IllegalArgumentException if the path is the text of a key
+ */
     public static byte[] read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             return in.readNBytes(BYTES_MAX + 1);
         } catch (IOException e) {
+            if (LIKE_A_KEY.matcher(file.toString()).find()) {
+                throw new IllegalArgumentException("expected the name of a key file, found the text of a key; write it to a file, or pass it as bytes");
+            }
             throw new UncheckedIOException("a key file must be readable, was " + file + " (" + e + ")", e);
         }
     }
