@@ -24,6 +24,7 @@ public final class Envelope {
     private static final int BLOCK_BYTES = 32;
     private static final byte END = (byte) 0x80;
     private static final byte[] NO_AAD = {};
+    private static final byte[] TRIAL_KEY = Arrays.copyOf(new byte[] {9}, 32); // the base point of X25519
     private static final Pattern LIKE_A_HEADER = Pattern.compile("[\\s\"']*\\{sealed:\\d+:");
 
     private static volatile boolean hasLibrary;
@@ -82,7 +83,7 @@ public final class Envelope {
         return Math.max(0, padded / BLOCK_BYTES * BLOCK_BYTES - 1);
     }
 
-    /** @throws IllegalStateException if the library is missing; the message names it */
+    /** @throws IllegalStateException if the library is missing or does not work; the message names it */
     public static void requireLibrary() {
         if (hasLibrary) {
             return;
@@ -92,7 +93,12 @@ public final class Envelope {
             Class<?> library =
                     Class.forName("org.bouncycastle.crypto.hpke.HPKE", false, Envelope.class.getClassLoader());
             module.addReads(library.getModule()); // it may be on the class path, and Confab a module
+            Hpke.seal(TRIAL_KEY, NO_AAD, NO_AAD, NO_AAD); // classes of two releases fail only when they run
             hasLibrary = true;
+        } catch (LinkageError | SecurityException | GeneralSecurityException e) {
+            throw new IllegalStateException(
+                    LIBRARY + " does not work; remove other releases of it from the class path, such as bcprov-jdk15on",
+                    e);
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(
                     "sealed values need " + LIBRARY + " on the class path; add that dependency"

@@ -40,7 +40,7 @@ public final class X25519Keys {
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     source + " must hold one X25519 private key in PEM, without a passphrase, found " + found(e)
-                            + "; make one with: openssl genpkey -algorithm X25519 -out name.key");
+                            + "; give the private key as openssl genpkey -algorithm X25519 wrote it. To remove a passphrase or convert from DER: openssl pkey -in name.key -out plain.key");
         }
     }
 
@@ -68,7 +68,7 @@ public final class X25519Keys {
             multiply(new byte[KEY_BYTES], point(new BigInteger(bigEndian)));
         } catch (GeneralSecurityException e) {
             throw new IllegalArgumentException("expected the X25519 public key of a key pair, found " + found(e)
-                    + "; make a pair with: openssl genpkey -algorithm X25519 -out name.key");
+                    + "; make a pair with: openssl genpkey -algorithm X25519 -out new.key");
         }
     }
 
