@@ -40,7 +40,7 @@ final class PrefixSealer {
     CompletableFuture<SealResult> seal(Requester by, Duration deadline) {
         return write(by, deadline)
                 .thenCompose(outcome -> node.surveys()
-                        .sealing()
+                        .sealing(prefix, key.id())
                         .thenApplyAsync(
                                 nodes -> report(outcome, nodes), node.calls().steps()));
     }
@@ -76,6 +76,14 @@ final class PrefixSealer {
                     prefix,
                     nodes.older());
         }
+        if (!nodes.lacking().isEmpty()) {
+            log.warn(
+                    "[{}] {} is sealed to the key {}, which its readers {} lack: they cannot decrypt what is written or resealed from now on; restart them with that key",
+                    node.replica().node(),
+                    prefix,
+                    key.id(),
+                    nodes.lacking());
+        }
         int plaintext = 0;
         int onOldKeys = 0;
         for (String value : values(node.replica().state())) {
@@ -85,7 +93,7 @@ final class PrefixSealer {
                 onOldKeys++;
             }
         }
-        return new SealResult(outcome, plaintext, onOldKeys, nodes.older(), nodes.silent());
+        return new SealResult(outcome, plaintext, onOldKeys, nodes);
     }
 
     private List<String> values(State state) {

@@ -1,5 +1,6 @@
 package dev.confab;
 
+import dev.confab.internal.node.SealingSurvey;
 import dev.confab.model.Outcome;
 import java.util.List;
 
@@ -9,20 +10,13 @@ public final class SealResult {
     private final Outcome outcome;
     private final int plaintextValues;
     private final int valuesOnOldKeys;
-    private final List<String> olderNodes;
-    private final List<String> silentNodes;
+    private final SealingSurvey.Result nodes;
 
-    SealResult(
-            Outcome outcome,
-            int plaintextValues,
-            int valuesOnOldKeys,
-            List<String> olderNodes,
-            List<String> silentNodes) {
+    SealResult(Outcome outcome, int plaintextValues, int valuesOnOldKeys, SealingSurvey.Result nodes) {
         this.outcome = outcome;
         this.plaintextValues = plaintextValues;
         this.valuesOnOldKeys = valuesOnOldKeys;
-        this.olderNodes = List.copyOf(olderNodes);
-        this.silentNodes = List.copyOf(silentNodes);
+        this.nodes = nodes;
     }
 
     /** {@link Outcome.Committed}, or {@link Outcome.Unchanged} if the prefix had that key already. */
@@ -45,22 +39,28 @@ public final class SealResult {
         return plaintextValues > 0 || valuesOnOldKeys > 0;
     }
 
+    /** The living nodes that have private keys for the prefix, but not this one; sorted. They cannot decrypt new or resealed values. */
+    public List<String> nodesLackingKey() {
+        return nodes.lacking();
+    }
+
     /**
      * The living nodes of releases before 0.3.0, sorted. They follow as before, but give applications ciphertext as if it were the value, and
      * what they write under the prefix is refused.
      */
     public List<String> olderNodes() {
-        return olderNodes;
+        return nodes.older();
     }
 
-    /** The living nodes that did not answer, so that their release is unknown; sorted. Seal to the same key again to ask once more. */
+    /** The living nodes that did not answer, so that their release and keys are unknown; sorted. Seal to the same key again to ask once more. */
     public List<String> silentNodes() {
-        return silentNodes;
+        return nodes.silent();
     }
 
     @Override
     public String toString() {
         return "SealResult[outcome=" + outcome + ", plaintextValues=" + plaintextValues + ", valuesOnOldKeys="
-                + valuesOnOldKeys + ", olderNodes=" + olderNodes + ", silentNodes=" + silentNodes + "]";
+                + valuesOnOldKeys + ", nodesLackingKey=" + nodesLackingKey() + ", olderNodes=" + olderNodes()
+                + ", silentNodes=" + silentNodes() + "]";
     }
 }

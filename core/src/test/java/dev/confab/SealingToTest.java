@@ -135,6 +135,26 @@ final class SealingToTest {
 
     @Test
     @Tag("cluster")
+    void shouldNameTheReadersThatLackTheNewKey() {
+        TestSealKey next = TestSealKey.generate();
+        try (TestCluster cluster = TestCluster.of(home, 1).startAll()) {
+            cluster.launch("both", options -> options.unseal(ACME, PAIR.key()).unseal(ACME, next.key()));
+            cluster.launch("other-tenant", options -> options.unseal("prod/other", PAIR.key()));
+            cluster.launch("forgotten", options -> options.unseal(ORDERS, PAIR.key()));
+            await().atMost(TestCluster.PATIENCE)
+                    .until(() -> cluster.node(0).peers().size() == 3);
+
+            await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+                SealResult result =
+                        cluster.node(0).sealing(ACME).to(next.publicKey()).join();
+                assertThat(result.silentNodes()).isEmpty();
+                assertThat(result.nodesLackingKey()).containsExactly("forgotten");
+            });
+        }
+    }
+
+    @Test
+    @Tag("cluster")
     void shouldAskForTheVotersCertificatesIfNobodyCouldBeAdmin() {
         try (TestCluster cluster = TestCluster.of(home, 1)
                 .tuned(options -> options.tls(TestAuthority.tls(TestAuthority.VOTER)))

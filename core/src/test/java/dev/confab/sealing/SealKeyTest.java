@@ -112,10 +112,14 @@ class SealKeyTest {
     @Test
     void shouldNotRepeatAKeyThatIsGivenInPlaceOfItsFile() {
         String pem = PAIR.privatePem().replace('\n', ' ').strip();
-        for (String text : List.of(pem, PAIR.privatePem().lines().toList().get(1), Base64.getEncoder().encodeToString(pem.getBytes(UTF_8)))) {
+        for (String text : List.of(
+                pem,
+                PAIR.privatePem().lines().toList().get(1),
+                Base64.getEncoder().encodeToString(pem.getBytes(UTF_8)))) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> SealKey.pem(Path.of(text)))
-                    .withMessage("expected the name of a key file, found the text of a key; write it to a file, or pass it as bytes")
+                    .withMessage(
+                            "expected the name of a key file, found the text of a key; write it to a file, or pass it as bytes")
                     .withNoCause();
         }
     }

@@ -45,7 +45,7 @@ public final class Surveys {
         this.adoption = new AdoptionSurvey(context, reads, survey, rollouts::hasTold);
         this.usage = new UsageSurvey(context, reads, survey);
         this.restarts = new RestartSurvey(context, reads.beans(), survey);
-        this.sealing = new SealingSurvey(context.gossip(), survey);
+        this.sealing = new SealingSurvey(context.gossip(), survey, reads.keyring());
         this.health = health;
         this.recentReports = new RecentReports(onReport -> onLoop(() -> health.askReports(onReport)), System::nanoTime);
     }
@@ -62,8 +62,8 @@ public final class Surveys {
         return onLoop(restarts::ask);
     }
 
-    public CompletableFuture<SealingSurvey.Result> sealing() {
-        return onLoop(sealing::ask);
+    public CompletableFuture<SealingSurvey.Result> sealing(String prefix, String keyId) {
+        return onLoop(() -> sealing.ask(prefix, keyId));
     }
 
     public CompletableFuture<ClusterReport> inspect() {

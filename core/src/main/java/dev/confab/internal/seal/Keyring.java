@@ -41,6 +41,15 @@ public final class Keyring {
         return !entries.isEmpty() && keysFor(namespace).findAny().isPresent();
     }
 
+    /** Whether it has keys for namespaces under that prefix, and that key is not among them. */
+    public boolean hasOnlyOthers(String prefix, String keyId) {
+        List<String> ids = entries.stream()
+                .filter(entry -> Prefixes.covers(entry.prefix(), prefix) || Prefixes.covers(prefix, entry.prefix()))
+                .map(entry -> entry.key().id())
+                .toList();
+        return !ids.isEmpty() && !ids.contains(keyId);
+    }
+
     /** Whether it has that key for that namespace. */
     public boolean has(String namespace, String keyId) {
         return find(namespace, keyId).isPresent();

@@ -27,17 +27,18 @@ public final class Pem {
     private Pem() {}
 
     /**
- * Returns the bytes of a key file.
- *
- * @throws UncheckedIOException if it cannot be read
- * @throws IllegalArgumentException if the path is the text of a key
- */
+     * Returns the bytes of a key file.
+     *
+     * @throws UncheckedIOException if it cannot be read
+     * @throws IllegalArgumentException if the path is the text of a key
+     */
     public static byte[] read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             return in.readNBytes(BYTES_MAX + 1);
         } catch (IOException e) {
             if (LIKE_A_KEY.matcher(file.toString()).find()) {
-                throw new IllegalArgumentException("expected the name of a key file, found the text of a key; write it to a file, or pass it as bytes");
+                throw new IllegalArgumentException(
+                        "expected the name of a key file, found the text of a key; write it to a file, or pass it as bytes");
             }
             throw new UncheckedIOException("a key file must be readable, was " + file + " (" + e + ")", e);
         }
