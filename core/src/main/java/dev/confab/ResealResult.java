@@ -2,6 +2,7 @@ package dev.confab;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -86,7 +87,7 @@ public final class ResealResult {
 
     /** The ids of the earlier keys that readers still need. History, labels and backups need them even when this is empty. */
     public SortedSet<String> oldKeysNeeded() {
-        SortedSet<String> ids = new TreeSet<>();
+        NavigableSet<String> ids = new TreeSet<>();
         skipped.forEach(value -> value.keyId().ifPresent(ids::add));
         pending.forEach(value -> value.keyId().ifPresent(ids::add));
         return Collections.unmodifiableSortedSet(ids);

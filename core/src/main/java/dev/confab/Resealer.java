@@ -192,7 +192,7 @@ final class Resealer {
                     } else if (node.replica().state().revision() < outcome.revision()) {
                         fail(new NoQuorumException(
                                 "resealing has stopped: this node did not reach revision " + outcome.revision()
-                                        + " within the deadline; call reseal() again",
+                                        + " within the deadline; reseal again",
                                 null));
                     } else {
                         then.accept(outcome);

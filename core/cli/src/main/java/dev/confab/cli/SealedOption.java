@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.Confab;
+import dev.confab.format.ConfigFormat;
 import dev.confab.sealing.PublicSealKey;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +29,22 @@ final class SealedOption {
                 .filter(entry -> PublicSealKey.idOf(entry.getValue()).isPresent())
                 .map(Map.Entry::getKey)
                 .toList();
-        if (!keys.isEmpty() && !confab.map(namespace).isSealed()) {
+        if (keys.isEmpty()) {
+            return;
+        }
+        if (!confab.map(namespace).isSealed()) {
             program.warn(namespace + " is under no sealed prefix, so applications get the sealed text of " + keys.get(0)
                     + (keys.size() > 1 ? " and " + (keys.size() - 1) + " more" : "") + " without decryption");
+            return;
         }
+        String text = values.getOrDefault(keys.get(0), "");
+        String ciphertext = text.substring(text.indexOf('}') + 1).replace("=", ""); // no format escapes the rest
+        confab.namespaces().stream()
+                .filter(other -> !other.equals(namespace) && confab.map(other).isSealed())
+                .filter(other ->
+                        confab.map(other).export(ConfigFormat.PROPERTIES).contains(ciphertext))
+                .findFirst()
+                .ifPresent(other -> program.warn("the sealed text of " + keys.get(0) + " is a copy from " + other
+                        + ", and opens only in the namespace that it was made for; write its plaintext instead"));
     }
 }

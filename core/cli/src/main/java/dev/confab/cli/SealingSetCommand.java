@@ -56,19 +56,34 @@ final class SealingSetCommand extends WriteCommand {
             confirmRotation(before.get(), key);
         }
         SealResult report = await(sealing.to(key));
+        warnOf(
+                report.nodesLackingKey(),
+                "read this prefix and lack the key " + key.id()
+                        + "; restart them with it before anything is written or resealed");
         warnOf(report.olderNodes(), "run a release before 0.3.0, which gives applications ciphertext; upgrade them");
-        warnOf(report.silentNodes(), "did not answer, so their release is unknown; repeat this command to ask again");
+        warnOf(
+                report.silentNodes(),
+                "did not answer, so their release and keys are unknown; repeat this command to ask again");
         return Report.of(report.outcome())
                 .with(
                         remainder(report),
                         Json.object(
-                                "prefix", prefix,
-                                "keyId", key.id(),
-                                "before", before,
-                                "plaintext", report.plaintextValues(),
-                                "onOldKeys", report.valuesOnOldKeys(),
-                                "olderNodes", report.olderNodes(),
-                                "silentNodes", report.silentNodes()));
+                                "prefix",
+                                prefix,
+                                "keyId",
+                                key.id(),
+                                "before",
+                                before,
+                                "plaintext",
+                                report.plaintextValues(),
+                                "onOldKeys",
+                                report.valuesOnOldKeys(),
+                                "nodesLackingKey",
+                                report.nodesLackingKey(),
+                                "olderNodes",
+                                report.olderNodes(),
+                                "silentNodes",
+                                report.silentNodes()));
     }
 
     private void warnOfSharedKey(Confab confab, PublicSealKey key) {

@@ -50,7 +50,7 @@ enum Secrets {
         String shown = this == ALL ? Passwords.HIDDEN : shown(key, value);
         return Json.object(
                 "value", shown,
-                "hidden", this == ALL || !shown.equals(value) ? true : null,
+                "hidden", (this == ALL || !shown.equals(value)) ? true : null,
                 "sealed", this == ALL ? true : null);
     }
 

@@ -203,6 +203,8 @@ final class SealingCommandsTest {
             assertThat(run(command).err()).contains("get the sealed text of a without");
         }
         assertThat(run("put sealed-only a " + text + " --sealed").err()).isEmpty();
+        sealed("sealed-copy");
+        assertThat(run("put sealed-copy a " + text).err()).contains("is a copy from sealed-only");
         assertThat(shop.type("", "put", "typo", "a").err()).contains("typo is under no sealed prefix");
         assertThat(output("rollout start sealed-only s3cret --steps 1"))
                 .contains("joined by =")

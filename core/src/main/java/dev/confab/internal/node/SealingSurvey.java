@@ -8,7 +8,7 @@ import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.seal.Keyring;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
@@ -46,9 +46,8 @@ public final class SealingSurvey {
         List<MemberView> nodes = gossip.applications().stream()
                 .filter(node -> !node.member().id().equals(self))
                 .toList();
-        SortedSet<String> lacking =
-                new TreeSet<>(keyring.hasOnlyOthers(prefix, keyId) ? List.of(self.name()) : List.of());
-        SortedSet<String> silent = new TreeSet<>();
+        Set<String> lacking = new TreeSet<>(keyring.hasOnlyOthers(prefix, keyId) ? List.of(self.name()) : List.of());
+        Set<String> silent = new TreeSet<>();
         nodes.forEach(node -> silent.add(node.member().id().name()));
         byte[] question =
                 WireWriter.create().writeString(prefix).writeString(keyId).toBytes();

@@ -46,7 +46,7 @@ public final class OpenedReplica implements ReplicaView, ReplicaObserver {
     private volatile boolean hasCaughtUp;
     private volatile boolean isClosed;
 
-    /** @param worker runs one task at a time, in order */
+    /** The node loop, and a worker that runs one task at a time, in order. */
     public record Threads(Executor loop, Executor worker) {}
 
     private record Wait(Head head, CompletableFuture<Void> shown) {}

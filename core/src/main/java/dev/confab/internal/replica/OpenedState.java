@@ -113,8 +113,7 @@ public final class OpenedState {
     }
 
     private boolean hasSamePrefixes(State next) {
-        return next.seals() == stored.seals()
-                || next.seals().all().size() == stored.seals().all().size(); // a commit unseals none
+        return next.seals().all().size() == stored.seals().all().size(); // a commit unseals none
     }
 
     private boolean isNew(Change change, State next) {

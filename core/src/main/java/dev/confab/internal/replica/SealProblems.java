@@ -52,7 +52,7 @@ public final class SealProblems {
     }
 
     private void logKeys(OpenedState state) {
-        if (state.stored().seals() != loggedSeals) {
+        if (!state.stored().seals().equals(loggedSeals)) {
             List<String> problems = ofKeys(state);
             problems.stream().filter(text -> !loggedKeys.contains(text)).forEach(this::warn);
             loggedSeals = state.stored().seals();

@@ -83,7 +83,7 @@ public final class Envelope {
         return Math.max(0, padded / BLOCK_BYTES * BLOCK_BYTES - 1);
     }
 
-    /** @throws IllegalStateException if the library is missing or does not work; the message names it */
+    /** Throws an {@link IllegalStateException} that names the library if it is missing or does not work. */
     public static void requireLibrary() {
         if (hasLibrary) {
             return;

@@ -29,7 +29,7 @@ record SealedFiles(Seals seals, Keyring keyring) {
     void requireSealed(String file, String namespace, Map<String, String> values) throws SourceException {
         Seal seal = seals.of(namespace);
         List<String> keys = values.keySet().stream()
-                .filter(key -> seal == null || !seal.isKeyOf(values.get(key)))
+                .filter(key -> seal == null || !seal.isKeyOf(values.getOrDefault(key, "")))
                 .sorted()
                 .toList();
         if (!keys.isEmpty()) {

@@ -70,7 +70,7 @@ final class RecentChanges {
 
         /** Returns the changes, without any value if a prefix may have been sealed since they were read. */
         List<Change> shown(Seals present, boolean hasValues) {
-            return hasValues && present == seals
+            return hasValues && present.equals(seals)
                     ? changes
                     : changes.stream().map(Change::withoutValues).toList();
         }
@@ -108,7 +108,7 @@ final class RecentChanges {
 
     private Recent read(State state) {
         Seals seals = state.seals();
-        if (seals != last.seals()) {
+        if (!seals.equals(last.seals())) {
             scanned.clear();
         }
         List<Change> changes = List.of();
