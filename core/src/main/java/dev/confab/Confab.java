@@ -9,8 +9,8 @@ import dev.confab.history.PastStore;
 import dev.confab.internal.concurrent.CallbackQueue;
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.history.BackupFile;
+import dev.confab.internal.history.HistoryDecryptor;
 import dev.confab.internal.history.SealedAudit;
-import dev.confab.internal.history.Unsealer;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.node.MetricsAccess;
 import dev.confab.internal.node.Node;
@@ -511,12 +511,12 @@ public final class Confab implements AutoCloseable {
 
     /** All namespaces as they were at that revision, each read when it is asked for; see {@link ConfigMap#at(long)}. */
     public PastStore at(long revision) {
-        return node.unsealer().open(node.history().at(revision));
+        return node.decryptor().open(node.history().at(revision));
     }
 
     /** All namespaces as they were at that moment, by the time that is written into each commit. */
     public PastStore at(Instant time) {
-        return node.unsealer().open(node.history().at(time));
+        return node.decryptor().open(node.history().at(time));
     }
 
     /**
@@ -535,10 +535,11 @@ public final class Confab implements AutoCloseable {
     /** What differs between two namespaces as they are now. */
     public Comparison diff(String from, String to) {
         State state = node.reads().stableState();
-        return node.unsealer()
+        return node.decryptor()
                 .compare(
-                        new Unsealer.Side(from, from, state.namespace(from).toMap()),
-                        new Unsealer.Side(to, to, state.namespace(to).toMap()));
+                        new HistoryDecryptor.Side(
+                                from, from, state.namespace(from).toMap()),
+                        new HistoryDecryptor.Side(to, to, state.namespace(to).toMap()));
     }
 
     /**

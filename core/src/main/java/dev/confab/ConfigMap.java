@@ -301,12 +301,12 @@ public final class ConfigMap extends ConfigView {
      * @throws UncheckedIOException where a file cannot be read
      */
     public PastView at(long revision) {
-        return node.unsealer().open(node.history().at(name, revision));
+        return node.decryptor().open(node.history().at(name, revision));
     }
 
     /** As {@link #at(long)}: as it was at that moment, by the time that is written into each commit. */
     public PastView at(Instant time) {
-        return node.unsealer().open(node.history().at(name, time));
+        return node.decryptor().open(node.history().at(name, time));
     }
 
     /**
@@ -370,12 +370,12 @@ public final class ConfigMap extends ConfigView {
      * decrypted if this node can, and are sealed text otherwise.
      */
     public HistoryPage history(HistoryRange range) {
-        return node.unsealer().open(name, node.history().page(name, null, range));
+        return node.decryptor().open(name, node.history().page(name, null, range));
     }
 
     /** The commits that changed that key, newest first, with what they did to it and nothing else. */
     public HistoryPage history(String key, HistoryRange range) {
-        return node.unsealer().open(name, node.history().page(name, Objects.requireNonNull(key, "key"), range));
+        return node.decryptor().open(name, node.history().page(name, Objects.requireNonNull(key, "key"), range));
     }
 
     /** What differs between two moments of this namespace; the second may be the earlier one. As {@link #at(long)}. */

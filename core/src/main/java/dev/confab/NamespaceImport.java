@@ -51,12 +51,12 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
         try {
             return file.get();
         } catch (ConfigFormatException e) {
-            throw node.writes().isSecret(namespace) ? withoutQuotes(e) : e;
+            throw node.writes().isSecret(namespace) ? withoutValues(e) : e;
         }
     }
 
     /** What a parser took for a tag or a key may be a secret that lacks its quotes. */
-    private static ConfigFormatException withoutQuotes(ConfigFormatException e) {
+    private static ConfigFormatException withoutValues(ConfigFormatException e) {
         if (e.line() == 0 || e.reason().startsWith("expected at most")) {
             return e;
         }

@@ -46,7 +46,7 @@ public record Comparison(
         removed = Collections.unmodifiableSortedMap(new TreeMap<>(removed));
     }
 
-    /** Compares what was with what was. A value that was only resealed is no difference if the node of the first view can decrypt both. */
+    /** Compares two past views. A value that was only resealed is no difference if the node of the first view can decrypt both. */
     public static Comparison of(PastView before, PastView after) {
         return before.compareWith(after);
     }

@@ -1,8 +1,8 @@
 package dev.confab.history;
 
 import dev.confab.internal.history.History;
+import dev.confab.internal.history.HistoryDecryptor;
 import dev.confab.internal.history.PastStoreAccess;
-import dev.confab.internal.history.Unsealer;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -14,27 +14,27 @@ public final class PastStore {
         PastStoreAccess.STORE.register(new PastStoreAccess() {
             @Override
             public PastStore create(History history, long revision) {
-                return new PastStore(history, revision, Unsealer.NONE);
+                return new PastStore(history, revision, HistoryDecryptor.NONE);
             }
 
             @Override
-            public PastStore openedBy(PastStore stored, Unsealer unsealer) {
-                return new PastStore(stored.history, stored.revision, unsealer);
+            public PastStore openedBy(PastStore stored, HistoryDecryptor decryptor) {
+                return new PastStore(stored.history, stored.revision, decryptor);
             }
         });
     }
 
     private final History history;
     private final long revision;
-    private final Unsealer unsealer;
+    private final HistoryDecryptor decryptor;
 
     /** What {@link #namespaces} made of all. */
     private volatile Map<String, PastView> made = Map.of();
 
-    private PastStore(History history, long revision, Unsealer unsealer) {
+    private PastStore(History history, long revision, HistoryDecryptor decryptor) {
         this.history = history;
         this.revision = revision;
-        this.unsealer = unsealer;
+        this.decryptor = decryptor;
     }
 
     /** The revision at which it was so. */
@@ -49,7 +49,7 @@ public final class PastStore {
      */
     public PastView map(String namespace) {
         PastView known = made.get(namespace);
-        return unsealer.open(known == null ? history.at(namespace, revision) : known);
+        return decryptor.open(known == null ? history.at(namespace, revision) : known);
     }
 
     /**

@@ -1,7 +1,7 @@
 package dev.confab.history;
 
+import dev.confab.internal.history.HistoryDecryptor;
 import dev.confab.internal.history.PastViewAccess;
-import dev.confab.internal.history.Unsealer;
 import dev.confab.internal.state.Namespace;
 import dev.confab.model.VersionedValue;
 import java.util.List;
@@ -18,12 +18,12 @@ public final class PastView {
         PastViewAccess.VIEW.register(new PastViewAccess() {
             @Override
             public PastView create(String name, long revision, Namespace namespace) {
-                return new PastView(name, revision, namespace, Unsealer.NONE);
+                return new PastView(name, revision, namespace, HistoryDecryptor.NONE);
             }
 
             @Override
-            public PastView openedBy(PastView stored, Unsealer unsealer) {
-                return new PastView(stored.name, stored.revision, stored.namespace, unsealer);
+            public PastView openedBy(PastView stored, HistoryDecryptor decryptor) {
+                return new PastView(stored.name, stored.revision, stored.namespace, decryptor);
             }
         });
     }
@@ -31,13 +31,13 @@ public final class PastView {
     private final String name;
     private final long revision;
     private final Namespace namespace;
-    private final Unsealer unsealer;
+    private final HistoryDecryptor decryptor;
 
-    private PastView(String name, long revision, Namespace namespace, Unsealer unsealer) {
+    private PastView(String name, long revision, Namespace namespace, HistoryDecryptor decryptor) {
         this.name = name;
         this.revision = revision;
         this.namespace = namespace;
-        this.unsealer = unsealer;
+        this.decryptor = decryptor;
     }
 
     /** The namespace's name. */
@@ -56,7 +56,7 @@ public final class PastView {
      * @throws dev.confab.sealing.SealedException if it is sealed, and this node cannot decrypt it
      */
     public Optional<String> get(String key) {
-        return namespace.get(key).map(stored -> unsealer.open(name, key, stored.value()));
+        return namespace.get(key).map(stored -> decryptor.open(name, key, stored.value()));
     }
 
     /** The value with its version and the revision that wrote it; the sealed text if this node cannot decrypt it. */
@@ -64,7 +64,7 @@ public final class PastView {
         return namespace
                 .get(key)
                 .map(stored -> new VersionedValue(
-                        unsealer.openIfPossible(name, key, stored.value()), stored.version(), stored.revision()));
+                        decryptor.openIfPossible(name, key, stored.value()), stored.version(), stored.revision()));
     }
 
     /** The keys that existed, sorted. */
@@ -80,16 +80,16 @@ public final class PastView {
     /** A sorted copy of all keys and values as they were, with the sealed text of those that this node cannot decrypt. */
     public SortedMap<String, String> toMap() {
         SortedMap<String, String> values = namespace.toMap();
-        values.replaceAll((key, stored) -> unsealer.openIfPossible(name, key, stored));
+        values.replaceAll((key, stored) -> decryptor.openIfPossible(name, key, stored));
         return values;
     }
 
     Comparison compareWith(PastView after) {
-        return unsealer.compare(side(), after.side());
+        return decryptor.compare(side(), after.side());
     }
 
-    private Unsealer.Side side() {
-        return new Unsealer.Side(toString(), name, namespace.toMap());
+    private HistoryDecryptor.Side side() {
+        return new HistoryDecryptor.Side(toString(), name, namespace.toMap());
     }
 
     /** Name and revision, without the values. */

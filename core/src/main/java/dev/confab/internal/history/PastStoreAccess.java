@@ -11,6 +11,6 @@ public interface PastStoreAccess {
     /** Returns a store of the stored text. */
     PastStore create(History history, long revision);
 
-    /** Returns the same store, read through that unsealer. */
-    PastStore openedBy(PastStore stored, Unsealer unsealer);
+    /** Returns the same store, read through that decryptor. */
+    PastStore openedBy(PastStore stored, HistoryDecryptor decryptor);
 }

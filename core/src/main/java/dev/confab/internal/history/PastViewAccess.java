@@ -12,6 +12,6 @@ public interface PastViewAccess {
     /** Returns a view of the stored text. */
     PastView create(String name, long revision, Namespace namespace);
 
-    /** Returns the same view, read through that unsealer. */
-    PastView openedBy(PastView stored, Unsealer unsealer);
+    /** Returns the same view, read through that decryptor. */
+    PastView openedBy(PastView stored, HistoryDecryptor decryptor);
 }

@@ -8,7 +8,7 @@ import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.health.LeaderChanges;
 import dev.confab.internal.health.NodeHealth;
 import dev.confab.internal.history.History;
-import dev.confab.internal.history.Unsealer;
+import dev.confab.internal.history.HistoryDecryptor;
 import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.Identity;
 import dev.confab.internal.local.LocalState;
@@ -265,8 +265,8 @@ public final class Node implements AutoCloseable {
     }
 
     /** Decrypts what the {@link #history} gives. */
-    public Unsealer unsealer() {
-        return new Unsealer(
+    public HistoryDecryptor decryptor() {
+        return new HistoryDecryptor(
                 () -> (reads.isShowingBundle() ? reads.stableState() : replica().state()).seals(), reads.keyring());
     }
 

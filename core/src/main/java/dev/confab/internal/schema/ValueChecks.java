@@ -99,7 +99,7 @@ public final class ValueChecks {
         }
     }
 
-    /** As {@link #checkPresent}, but for {@code required}. */
+    /** As {@link #checkPresent}, except {@code required}. */
     public void checkPresentValues(Rule rule, List<String> keys, Spellings checked) {
         if (rule instanceof CrossRule cross) {
             Set<CrossRule> comparisons = new LinkedHashSet<>();

@@ -2,6 +2,7 @@ package dev.confab.internal.seal;
 
 import dev.confab.internal.state.seal.Prefixes;
 import dev.confab.internal.state.seal.SealedText;
+import dev.confab.internal.state.seal.Seals;
 import dev.confab.sealing.SealKey;
 import dev.confab.sealing.SealedException;
 import java.util.List;
@@ -39,6 +40,11 @@ public final class Keyring {
     /** Whether it has any key for that namespace, which need not be sealed yet. */
     public boolean covers(String namespace) {
         return !entries.isEmpty() && keysFor(namespace).findAny().isPresent();
+    }
+
+    /** Whether this node must send no plaintext there: the namespace is sealed, or a key says that it will be. */
+    public boolean mustEncrypt(Seals seals, String namespace) {
+        return seals.covers(namespace) || covers(namespace);
     }
 
     /** Whether it has keys for namespaces under that prefix, and that key is not among them. */

@@ -22,7 +22,7 @@ record SealedFiles(Seals seals, Keyring keyring) {
 
     /** Whether the namespace is sealed, or this node expects it to be. */
     boolean isSecret(String namespace) {
-        return seals.covers(namespace) || keyring.covers(namespace);
+        return keyring.mustEncrypt(seals, namespace);
     }
 
     /** Throws unless all values of a {@linkplain #isSecret secret} namespace are sealed to its present key. */

@@ -78,7 +78,7 @@ final class Evaluation {
     }
 
     /**
-     * Plaintext is refused before conditions and looks count: a retry would encrypt it, and nobody would learn that it has been in the log. A
+     * Plaintext is refused before conditions are checked: a retry would encrypt it, and nobody would learn that it has been in the log. A
      * value for another key may only have lost a race with a rotation, and then its node encrypts it again.
      */
     private @Nullable Decision sealsForbid(Command command) {

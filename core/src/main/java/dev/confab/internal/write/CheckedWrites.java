@@ -59,7 +59,7 @@ public final class CheckedWrites {
         this.replica = replica;
         this.checks = checks;
         this.queue = new WriteQueue(
-                view, command -> Claim.of(command, replica.state(), checks.keyring()), threads, nanoTime);
+                view, command -> KeyLock.of(command, replica.state(), checks.keyring()), threads, nanoTime);
         this.later = threads.checks();
         this.nanoTime = nanoTime;
     }
@@ -115,7 +115,7 @@ public final class CheckedWrites {
 
     /** Whether values of that namespace are secrets: it is sealed, or this node has a key for it. */
     public boolean isSecret(String namespace) {
-        return SealedWrite.isSecret(replica.state(), checks.keyring(), namespace);
+        return checks.keyring().mustEncrypt(replica.state().seals(), namespace);
     }
 
     /** What present values break by present rules. */

@@ -61,7 +61,7 @@ final class SealedChecks {
         keys.forEach(key -> schema.leftToNodeFor(key, Spellings.ALL).forEach(rule -> checkLeftToNode(rule, key)));
     }
 
-    /** Checks all values by those rules, but for {@code required}. */
+    /** Checks all values by those rules, except {@code required}. */
     void checkPresent(Collection<Rule> rules, Spellings spellings) {
         if (rules.isEmpty()) {
             return;

@@ -57,11 +57,8 @@ final class SealedWrite {
     /** Whether the command writes where values are sealed, or where this node expects them to be. */
     static boolean isConcerned(State state, Keyring keyring, Command command) {
         return !(state.seals().isEmpty() && keyring.isEmpty())
-                && Edits.namespaces(command).anyMatch(namespace -> isSecret(state, keyring, Edits.owner(namespace)));
-    }
-
-    static boolean isSecret(State state, Keyring keyring, String namespace) {
-        return state.seals().covers(namespace) || keyring.covers(namespace);
+                && Edits.namespaces(command)
+                        .anyMatch(namespace -> keyring.mustEncrypt(state.seals(), Edits.owner(namespace)));
     }
 
     /** Returns the command as it may leave this node; throws as {@link Encryption} does. */
@@ -92,7 +89,7 @@ final class SealedWrite {
     /** Returns the value. One that is almost a sealed text would be stored unreadable, maybe with plaintext in it, or encrypted twice. */
     private String checkedForm(String namespace, String key, String value) {
         if (Envelope.isAlmostSealed(value)
-                && isSecret(state, encryption.keyring(), namespace)
+                && encryption.keyring().mustEncrypt(state.seals(), namespace)
                 && !value.equals(state.namespace(namespace).value(key))) {
             violations.add(new Violation(
                     namespace,

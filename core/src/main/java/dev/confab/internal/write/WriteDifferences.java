@@ -48,7 +48,7 @@ public record WriteDifferences(State state, String namespace, Encryption encrypt
         });
         return SealedComparisons.marked(
                 new Comparison(namespace + "@" + state.revision(), title, added, changed, removed),
-                SealedWrite.isSecret(state, encryption.keyring(), namespace));
+                encryption.keyring().mustEncrypt(state.seals(), namespace));
     }
 
     private String opened(String key, String text) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Starts a node's writes in the order in which they were made. Nearly all start at once, in their caller's thread. A write waits while
- * the node has no {@link RecentView}, or while an earlier one has a {@link Claim} on its keys; all later ones wait behind it, and start on
+ * the node has no {@link RecentView}, or while an earlier one has a {@link KeyLock} on its keys; all later ones wait behind it, and start on
  * the thread for checks. Deadlines and limits count as in {@link CommandSender}. Thread-safe.
  */
 final class WriteQueue {
@@ -30,10 +30,10 @@ final class WriteQueue {
     private static final Duration RECHECK_MIN = Duration.ofMillis(20);
 
     private final RecentView view;
-    private final Function<Command, Claim> claims;
+    private final Function<Command, KeyLock> lockOf;
     private final NodeThreads threads;
     private final PausableClock clock; // does not count the time in which earlier writes are checked and encrypted
-    private final Claim claimed = new Claim();
+    private final KeyLock held = new KeyLock();
     private final Set<Waiting> waiting = new LinkedHashSet<>();
     private long waitingChars;
     private long answeredNanos; // when the leader last decided a write of this node
@@ -68,9 +68,9 @@ final class WriteQueue {
         }
     }
 
-    WriteQueue(RecentView view, Function<Command, Claim> claims, NodeThreads threads, LongSupplier nanoTime) {
+    WriteQueue(RecentView view, Function<Command, KeyLock> lockOf, NodeThreads threads, LongSupplier nanoTime) {
         this.view = view;
-        this.claims = claims;
+        this.lockOf = lockOf;
         this.threads = threads;
         this.clock = new PausableClock(nanoTime);
         this.answeredNanos = clock.nanos();
@@ -78,15 +78,15 @@ final class WriteQueue {
 
     CompletableFuture<Outcome> submit(Command command, Duration deadline, Start start) {
         boolean needsView = needsView(command);
-        Claim claim = claims.apply(command);
+        KeyLock lock = lockOf.apply(command);
         synchronized (this) {
             if (isClosed) {
                 return CompletableFuture.failedFuture(new ClosedException("this node is closed; start another"));
-            } else if (!waiting.isEmpty() || needsView || !claimed.tryAdd(claim)) {
+            } else if (!waiting.isEmpty() || needsView || !held.tryAdd(lock)) {
                 return enqueue(new Waiting(command, deadline, start));
             }
         }
-        return start(start, deadline, claim);
+        return start(start, deadline, lock);
     }
 
     /** Fails what waits, and takes no more. */
@@ -118,27 +118,27 @@ final class WriteQueue {
         return write.result;
     }
 
-    private CompletableFuture<Outcome> start(Start start, Duration left, Claim claim) {
+    private CompletableFuture<Outcome> start(Start start, Duration left, KeyLock lock) {
         CompletableFuture<Outcome> started;
         clock.pause();
         try {
             started = start.within(left);
         } catch (RuntimeException | Error e) {
-            release(claim, false);
+            release(lock, false);
             throw e;
         } finally {
             clock.resume();
         }
         CompletableFuture<Outcome> result = new CompletableFuture<>();
         var unused = started.whenComplete((outcome, failure) -> {
-            release(claim, !(failure instanceof NoQuorumException || failure instanceof IndeterminateWriteException));
+            release(lock, !(failure instanceof NoQuorumException || failure instanceof IndeterminateWriteException));
             complete(result, outcome, failure);
         });
         return result;
     }
 
-    private synchronized void release(Claim claim, boolean isAnswered) {
-        claimed.remove(claim);
+    private synchronized void release(KeyLock lock, boolean isAnswered) {
+        held.remove(lock);
         answeredNanos = isAnswered ? clock.nanos() : answeredNanos;
         if (!waiting.isEmpty()) {
             advanceLater();
@@ -161,25 +161,25 @@ final class WriteQueue {
     private void advance() {
         Waiting first;
         Duration left;
-        Claim claim;
+        KeyLock lock;
         synchronized (this) {
             if (waiting.isEmpty() || busy != null) {
                 return;
             }
             first = waiting.iterator().next();
-            claim = needsView(first.command) ? null : claims.apply(first.command);
-            if (claim != null && !claimed.tryAdd(claim)) {
+            lock = needsView(first.command) ? null : lockOf.apply(first.command);
+            if (lock != null && !held.tryAdd(lock)) {
                 return;
             }
             busy = first;
             left = first.left();
         }
-        if (claim == null) {
+        if (lock == null) {
             var unused = view.refresh(left).whenComplete((nothing, failure) -> onRefreshed(first, failure));
             return;
         }
         try {
-            var unused = start(first.start, left, claim)
+            var unused = start(first.start, left, lock)
                     .whenComplete((outcome, failure) -> complete(first.result, outcome, failure));
         } catch (RuntimeException | Error e) {
             first.result.completeExceptionally(e);

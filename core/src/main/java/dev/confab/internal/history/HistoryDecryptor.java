@@ -18,10 +18,10 @@ import java.util.function.Supplier;
  * Turns the stored text that a {@link History} gives into what an application reads. It decrypts on the caller's thread and keeps no
  * plaintext. Prefixes are never unsealed, so the present ones also say what is secret in the past. Thread-safe.
  */
-public final class Unsealer {
+public final class HistoryDecryptor {
 
     /** Knows no sealed prefix, so it leaves all text as it is stored. */
-    public static final Unsealer NONE = new Unsealer(() -> Seals.NONE, Keyring.EMPTY);
+    public static final HistoryDecryptor NONE = new HistoryDecryptor(() -> Seals.NONE, Keyring.EMPTY);
 
     private final Supplier<Seals> seals;
     private final Keyring keyring;
@@ -29,7 +29,7 @@ public final class Unsealer {
     /** Stored values of a namespace, and what a comparison calls them. */
     public record Side(String title, String namespace, Map<String, String> stored) {}
 
-    public Unsealer(Supplier<Seals> seals, Keyring keyring) {
+    public HistoryDecryptor(Supplier<Seals> seals, Keyring keyring) {
         this.seals = seals;
         this.keyring = keyring;
     }

@@ -14,7 +14,7 @@ import java.util.Set;
  * The sealed keys that a write locks until it ends. Such a write may have to be made again, with another key or other stored
  * values, and must not then overwrite a later one. Guarded by its {@link WriteQueue}.
  */
-final class Claim {
+final class KeyLock {
 
     /** In the place of a key: all of the namespace. No key is blank. */
     private static final String ALL_KEYS = "";
@@ -24,28 +24,28 @@ final class Claim {
     /** It seals a prefix: until that is decided, no later write knows whether to encrypt. */
     private boolean isOfEverything;
 
-    static Claim of(Command command, State state, Keyring keyring) {
-        Claim claim = new Claim();
+    static KeyLock of(Command command, State state, Keyring keyring) {
+        KeyLock lock = new KeyLock();
         for (Operation operation : Edits.operations(command)) {
-            claim.isOfEverything |= SystemNamespaces.isSealRecord(operation.namespace());
+            lock.isOfEverything |= SystemNamespaces.isSealRecord(operation.namespace());
         }
         if (SealedWrite.isConcerned(state, keyring, command)) {
-            Edits.operations(command).forEach(each -> claim.add(each.namespace(), each.key(), state, keyring));
-            Edits.assignments(command).forEach(each -> claim.add(each.namespace(), ALL_KEYS, state, keyring));
+            Edits.operations(command).forEach(each -> lock.add(each.namespace(), each.key(), state, keyring));
+            Edits.assignments(command).forEach(each -> lock.add(each.namespace(), ALL_KEYS, state, keyring));
         }
-        return claim;
+        return lock;
     }
 
     private void add(String namespace, String key, State state, Keyring keyring) {
         String owner = Edits.owner(namespace);
-        if (SealedWrite.isSecret(state, keyring, owner)) {
+        if (keyring.mustEncrypt(state.seals(), owner)) {
             boolean isAlone = owner.equals(namespace) && !state.schemaOf(owner).compares(key);
             keys.computeIfAbsent(owner, any -> new HashSet<>()).add(isAlone ? key : ALL_KEYS);
         }
     }
 
-    /** Adds another claim to this one, unless they overlap. */
-    boolean tryAdd(Claim other) {
+    /** Adds another lock to this one, unless they overlap. */
+    boolean tryAdd(KeyLock other) {
         if (isOfEverything
                 || other.keys.entrySet().stream().anyMatch(each -> overlaps(each.getKey(), each.getValue()))) {
             return false;
@@ -64,8 +64,8 @@ final class Claim {
                         || wanted.stream().anyMatch(held::contains));
     }
 
-    /** Takes back a claim that was added. */
-    void remove(Claim other) {
+    /** Takes back a lock that was added. */
+    void remove(KeyLock other) {
         isOfEverything &= !other.isOfEverything;
         other.keys.forEach((namespace, some) -> keys.computeIfPresent(namespace, (any, held) -> {
             some.forEach(held::remove);
