@@ -61,7 +61,7 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
             return e;
         }
         String reason = QUOTING_PART.matcher(e.reason()).replaceFirst("")
-                + ", found what is not shown, as the namespace is sealed; a value may need quotes";
+                + "; the text is hidden because the namespace is sealed. A value may need quotes";
         return ConfigFormatExceptionAccess.EXCEPTION
                 .get()
                 .create(e.source(), new Position(e.line(), e.column()), reason);

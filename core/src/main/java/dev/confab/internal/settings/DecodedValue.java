@@ -22,7 +22,7 @@ final class DecodedValue<T> {
 
     /**
      * @param secret key and namespace of a sealed value in the text, or null
-     * @throws IllegalArgumentException where it has none
+     * @throws IllegalArgumentException if it has none
      */
     synchronized T get(@Nullable String secret) {
         T known = value;
