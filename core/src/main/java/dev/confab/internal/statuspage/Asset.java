@@ -1,5 +1,6 @@
 package dev.confab.internal.statuspage;
 
+import dev.confab.internal.http.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,13 +11,13 @@ final class Asset {
 
     private Asset() {}
 
-    static PageResponse read(String name, String contentType) {
+    static Response read(String name, String contentType) {
         try (InputStream in = Asset.class.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IllegalStateException(name + " is missing beside " + Asset.class);
             }
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            return new PageResponse(200, contentType + "; charset=utf-8", text);
+            return Response.of(200, contentType + "; charset=utf-8", text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

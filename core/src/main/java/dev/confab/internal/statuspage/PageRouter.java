@@ -1,5 +1,7 @@
 package dev.confab.internal.statuspage;
 
+import dev.confab.internal.http.Request;
+import dev.confab.internal.http.Response;
 import dev.confab.internal.node.MetricsAccess;
 import dev.confab.internal.node.Node;
 import dev.confab.metrics.ConfabMetrics;
@@ -15,7 +17,7 @@ final class PageRouter {
     private static final String PAGE = "/";
     private static final String JSON = "/status.json";
 
-    private static final Map<String, PageResponse> ASSETS = Map.of(
+    private static final Map<String, Response> ASSETS = Map.of(
             "/page.css", Asset.read("page.css", "text/css"), "/page.js", Asset.read("page.js", "text/javascript"));
 
     private final Node node;
@@ -32,62 +34,62 @@ final class PageRouter {
         this.isShownBeyondLoopback = options.isShownBeyondLoopback();
     }
 
-    PageResponse answer(PageRequest request) {
+    Response answer(Request request) {
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
-            return PageResponse.line(405, "this page can only be read; changes are made with the command line");
+            return Response.line(405, "this page can only be read; changes are made with the command line");
         }
         return switch (request.path()) {
-            case LIVE -> PageResponse.line(200, "live");
+            case LIVE -> Response.line(200, "live");
             case READY -> ready();
             case METRICS -> metrics();
             default -> page(request);
         };
     }
 
-    private PageResponse ready() {
+    private Response ready() {
         return startCheck.isReady()
-                ? PageResponse.line(200, "ready")
-                : PageResponse.line(503, "not ready, it waits for: " + startCheck.waitsFor());
+                ? Response.line(200, "ready")
+                : Response.line(503, "not ready, it waits for: " + startCheck.waitsFor());
     }
 
-    private PageResponse metrics() {
-        return new PageResponse(
+    private Response metrics() {
+        return Response.of(
                 200,
                 ConfabMetrics.PROMETHEUS_CONTENT_TYPE,
                 MetricsAccess.METRICS.get().of(node).prometheusText());
     }
 
-    private PageResponse page(PageRequest request) {
-        if (!hosts.accepts(request.host())) {
-            return PageResponse.line(
+    private Response page(Request request) {
+        if (!hosts.accepts(request.header("host").orElse(null))) {
+            return Response.line(
                     403, "open this page by an IP address or as localhost, or name its host in statusPage(...)");
         }
-        if (!request.isLocal() && !isShownBeyondLoopback) {
-            return PageResponse.line(
+        if (!request.client().isLocal() && !isShownBeyondLoopback) {
+            return Response.line(
                     403,
                     "beyond this machine there are only /live, /ready and /metrics, unless the node has"
                             + " statusPageBeyondLoopback()");
         }
-        PageResponse asset = ASSETS.get(request.path());
+        Response asset = ASSETS.get(request.path());
         if (asset != null) {
             return asset;
         }
         if (!request.path().equals(PAGE) && !request.path().equals(JSON)) {
-            return PageResponse.line(404, "there are /, /status.json, /live, /ready and /metrics");
+            return Response.line(404, "there are /, /status.json, /live, /ready and /metrics");
         }
         PageQuery query;
         try {
-            query = PageQuery.parse(request.query());
+            query = PageQuery.parse(request.target().getRawQuery());
         } catch (IllegalArgumentException e) {
-            return PageResponse.line(400, "cannot be read: " + e.getMessage());
+            return Response.line(400, "cannot be read: " + e.getMessage());
         }
         boolean isJson = request.path().equals(JSON);
-        StatusReport report = reports.read(query, request.isLocal(), isJson);
+        StatusReport report = reports.read(query, request.client().isLocal(), isJson);
         if (isJson) {
-            return new PageResponse(200, PageResponse.JSON, RecordJson.write(report));
+            return Response.of(200, Response.JSON, RecordJson.write(report));
         }
-        return request.accept().contains("text/html")
-                ? new PageResponse(200, PageResponse.HTML, HtmlPage.write(report, query))
-                : new PageResponse(200, PageResponse.TEXT, TextPage.write(report, query));
+        return request.header("accept").orElse("").contains("text/html")
+                ? Response.of(200, Response.HTML, HtmlPage.write(report, query))
+                : Response.of(200, Response.TEXT, TextPage.write(report, query));
     }
 }

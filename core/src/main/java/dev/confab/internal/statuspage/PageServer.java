@@ -1,11 +1,13 @@
 package dev.confab.internal.statuspage;
 
 import dev.confab.gossip.wire.Address;
+import dev.confab.internal.http.HttpLimits;
+import dev.confab.internal.http.HttpListener;
+import dev.confab.internal.http.Workers;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -15,13 +17,18 @@ import java.util.concurrent.CompletableFuture;
 final class PageServer {
 
     private static final Log log = Log.of(PageServer.class);
+    private static final String NAME = "confab-status-page";
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final HttpLimits LIMITS = new HttpLimits(TIMEOUT, TIMEOUT.multipliedBy(3), TIMEOUT, 256, 256);
+
+    /** How many requests of one kind may wait for a thread. */
+    private static final int WAITING_MAX = 32;
 
     private final PageOptions options;
     private final HttpListener listener;
-    private final Workers pages = new Workers("pages", 2);
-    private final Workers metrics = new Workers("metrics", 1);
-    private final Workers history = new Workers("history", 1);
+    private final Workers pages = new Workers(NAME + "-pages", 2, WAITING_MAX);
+    private final Workers metrics = new Workers(NAME + "-metrics", 1, WAITING_MAX);
+    private final Workers history = new Workers(NAME + "-history", 1, WAITING_MAX);
 
     private PageServer(PageOptions options, HttpListener listener) {
         this.options = options;
@@ -30,12 +37,10 @@ final class PageServer {
 
     static PageServer bind(PageOptions options) {
         Address address = options.address();
-        InetSocketAddress socket = new InetSocketAddress(address.host(), address.port());
+
         try {
-            if (socket.isUnresolved()) {
-                throw new IOException("this host is unknown here");
-            }
-            return new PageServer(options, HttpListener.bind(socket, TIMEOUT));
+
+            return new PageServer(options, HttpListener.bind(NAME, address, LIMITS, null));
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "the status page cannot listen on " + address + ": " + e.getMessage()
@@ -50,8 +55,8 @@ final class PageServer {
         PageRouter router = new PageRouter(node, startCheck, reports, options);
         listener.serve(request -> switch (request.path()) {
             case PageRouter.LIVE, PageRouter.READY -> CompletableFuture.completedFuture(router.answer(request));
-            case PageRouter.METRICS -> metrics.answer(() -> router.answer(request));
-            default -> pages.answer(() -> router.answer(request));
+            case PageRouter.METRICS -> CompletableFuture.supplyAsync(() -> router.answer(request), metrics);
+            default -> CompletableFuture.supplyAsync(() -> router.answer(request), pages);
         });
         Address address = new Address(options.address().host(), listener.port());
         log.info("[{}] shows its status at http://{}", node.cluster().self().id(), address);

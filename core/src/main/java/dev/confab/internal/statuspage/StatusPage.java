@@ -1,5 +1,6 @@
 package dev.confab.internal.statuspage;
 
+import dev.confab.internal.http.HttpCodec;
 import dev.confab.internal.node.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -24,19 +25,8 @@ public final class StatusPage implements AutoCloseable {
         if (options == null) {
             return new StatusPage(null);
         }
-        requireCodec();
+        HttpCodec.require("statusPage(...)");
         return new StatusPage(PageServer.bind(options));
-    }
-
-    private static void requireCodec() {
-        try {
-            Class.forName("io.netty.handler.codec.http.HttpServerCodec");
-        } catch (ClassNotFoundException | LinkageError e) {
-            throw new IllegalStateException(
-                    "statusPage(...) needs io.netty:netty-codec-http, which cannot be loaded; add that jar, in the"
-                            + " version of the other Netty jars",
-                    e);
-        }
     }
 
     /** Answers requests from now on. */

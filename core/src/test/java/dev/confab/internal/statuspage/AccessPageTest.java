@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
 import dev.confab.access.Right;
+import dev.confab.testing.Http;
 import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestCluster;
 import java.io.IOException;

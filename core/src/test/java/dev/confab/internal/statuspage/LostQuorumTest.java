@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.testing.Http;
 import dev.confab.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;

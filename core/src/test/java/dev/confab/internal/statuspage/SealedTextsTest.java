@@ -18,6 +18,7 @@ import dev.confab.model.ImportMode;
 import dev.confab.rollout.Step;
 import dev.confab.schema.Rule;
 import dev.confab.sealing.SealedException;
+import dev.confab.testing.Http;
 import dev.confab.testing.TestCluster;
 import dev.confab.testing.TestSealKey;
 import java.io.IOException;

@@ -12,6 +12,7 @@ import dev.confab.model.ImportMode;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
 import dev.confab.settings.Setting;
+import dev.confab.testing.Http;
 import dev.confab.testing.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;

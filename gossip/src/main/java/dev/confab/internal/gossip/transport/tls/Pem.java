@@ -28,17 +28,23 @@ final class Pem {
     private Pem() {}
 
     static KeyMaterial material(TlsFile certificate, TlsFile key, TlsFile authority) {
-        List<X509Certificate> chain = certificates(certificate);
+        List<X509Certificate> certificates = certificates(certificate);
         PrivateKey privateKey = privateKey(key);
-        chain.stream()
-                .filter(candidate -> PrivateKeys.belongsTo(privateKey, candidate))
-                .findFirst()
-                .ifPresent(own -> chain.add(0, chain.remove(chain.indexOf(own))));
+        List<X509Certificate> chain = ownFirst(certificates, privateKey);
         CertificateUses.requireBoth(certificate, chain.get(0));
         return new KeyMaterial(privateKey, chain, certificates(authority));
     }
 
-    private static List<X509Certificate> certificates(TlsFile file) {
+    /** Moves the certificate of that key to the front of the list, and returns the list. */
+    static List<X509Certificate> ownFirst(List<X509Certificate> chain, PrivateKey key) {
+        chain.stream()
+                .filter(candidate -> PrivateKeys.belongsTo(key, candidate))
+                .findFirst()
+                .ifPresent(own -> chain.add(0, chain.remove(chain.indexOf(own))));
+        return chain;
+    }
+
+    static List<X509Certificate> certificates(TlsFile file) {
         List<X509Certificate> certificates = new ArrayList<>();
         for (Block block : blocks(file, "CERTIFICATE")) {
             try {
@@ -51,7 +57,7 @@ final class Pem {
         return certificates;
     }
 
-    private static PrivateKey privateKey(TlsFile file) {
+    static PrivateKey privateKey(TlsFile file) {
         Block block = blocks(file, "PRIVATE KEY").get(0);
         if (block.label().startsWith("ENCRYPTED") || block.body().contains("Proc-Type:")) {
             throw file.invalid(

@@ -1,12 +1,13 @@
-package dev.confab.internal.statuspage;
+package dev.confab.internal.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.gossip.wire.Address;
+import dev.confab.testing.Http;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
@@ -25,32 +26,38 @@ final class HttpListenerTest {
     private static final int LARGE_BYTES = 6 << 20;
     private static final Duration NEVER = Duration.ofMinutes(5);
 
-    private final Workers workers = new Workers("test", 1);
-    private final CompletableFuture<PageResponse> slow = new CompletableFuture<>();
+    private static final int WAITING_MAX = 32;
+    private static final int NEW_MAX = 256;
+
+    private final Workers workers = new Workers("test", 1, WAITING_MAX);
+    private final CompletableFuture<Response> slow = new CompletableFuture<>();
     private final AtomicInteger handled = new AtomicInteger();
     private final List<Socket> sockets = new ArrayList<>();
     private HttpListener listener;
     private Http http;
 
     private void start(Duration timeout) throws IOException {
-        listener = HttpListener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), timeout);
+        listener = HttpListener.bind(
+                "test", new Address("127.0.0.1", 0), new HttpLimits(timeout, timeout, timeout, NEW_MAX, NEW_MAX), null);
         listener.serve(this::answer);
         http = new Http(listener.port());
     }
 
-    private CompletableFuture<PageResponse> answer(PageRequest request) {
+    private CompletableFuture<Response> answer(Request request) {
         handled.incrementAndGet();
         return switch (request.path()) {
-            case "/slow" -> workers.answer(slow::join);
-            case "/large" -> CompletableFuture.completedFuture(PageResponse.line(200, "x".repeat(LARGE_BYTES)));
+            case "/slow" -> CompletableFuture.supplyAsync(slow::join, workers);
+            case "/echo" ->
+                request.body().get().thenApply(body -> Response.line(200, "body " + new String(body, ISO_8859_1)));
+            case "/large" -> CompletableFuture.completedFuture(Response.line(200, "x".repeat(LARGE_BYTES)));
             case "/broken" -> throw new IllegalStateException("thrown by the test");
-            default -> CompletableFuture.completedFuture(PageResponse.line(200, "path " + request.path()));
+            default -> CompletableFuture.completedFuture(Response.line(200, "path " + request.path()));
         };
     }
 
     @AfterEach
     void close() throws IOException {
-        slow.complete(PageResponse.line(200, "late"));
+        slow.complete(Response.line(200, "late"));
         listener.close();
         workers.close();
         for (Socket socket : sockets) {
@@ -77,19 +84,19 @@ final class HttpListenerTest {
     void shouldAnswerAProbeWhileEveryLimitIsReached() throws IOException {
         start(NEVER);
         Socket waiting = send(get("/slow"));
-        for (int i = 0; i < Workers.WAITING_MAX; i++) {
+        for (int i = 0; i < WAITING_MAX; i++) {
             send(get("/slow"));
         }
-        await().until(() -> handled.get() == Workers.WAITING_MAX + 1);
+        await().until(() -> handled.get() == WAITING_MAX + 1);
         Socket oldest = send("");
-        for (int i = 0; i < HttpConnections.RECEIVING_MAX + 20; i++) {
+        for (int i = 0; i < NEW_MAX + 20; i++) {
             send(i % 2 == 0 ? "" : "GET / HTTP/1.1\r\nHost: ");
         }
 
         assertThat(http.get("/live")).startsWith("HTTP/1.1 200");
         assertThat(http.get("/slow")).startsWith("HTTP/1.1 503").contains("try again");
         assertThat(rest(oldest)).isEmpty();
-        slow.complete(PageResponse.line(200, "late"));
+        slow.complete(Response.line(200, "late"));
         waiting.shutdownOutput();
         assertThat(rest(waiting)).endsWith("late\n");
     }
@@ -109,7 +116,7 @@ final class HttpListenerTest {
     @Tag("slow")
     void shouldDropTheOldestAnswerThatNobodyReads() throws IOException {
         start(NEVER);
-        for (int i = 0; i <= HttpConnections.SENDING_MAX; i++) {
+        for (int i = 0; i <= HttpConnections.SENDING_BYTES_MAX / LARGE_BYTES + 1; i++) {
             assertThat(send(get("/large")).getInputStream().read()).isEqualTo('H');
         }
 
@@ -123,7 +130,7 @@ final class HttpListenerTest {
         Socket socket = send(get("/slow") + get("/next").repeat(HttpConnection.PIPELINED_MAX + 5));
         await().until(() -> handled.get() == 1);
 
-        slow.complete(PageResponse.line(200, "late"));
+        slow.complete(Response.line(200, "late"));
 
         String answers = rest(socket);
         assertThat(answers).containsSubsequence("late", "path /next", "Connection: close");
@@ -197,5 +204,65 @@ final class HttpListenerTest {
                 assertThat(rest(socket)).as("seed %d", seed).doesNotContain("HTTP/1.1 500");
             }
         }
+    }
+
+    private static String post(String path, String headers) {
+        return "POST " + path + " HTTP/1.1\r\nHost: localhost\r\n" + headers + "\r\n\r\n";
+    }
+
+    @Test
+    void shouldReadBodiesAndKeepTheConnection() throws IOException {
+        start(NEVER);
+
+        Socket socket = send(
+                post("/echo", "Content-Length: 3") + "one" + post("/echo", "Content-Length: 70000") + "x".repeat(70_000)
+                        + post("/echo", "Transfer-Encoding: chunked") + "2\r\nth\r\n3\r\nree\r\n0\r\n\r\n");
+
+        assertThat(rest(socket))
+                .containsSubsequence("body one\n", "x".repeat(70_000), "Connection: close", "body three\n");
+    }
+
+    @Test
+    void shouldAskForABodyOnlyIfItIsWantedAndNotTooLarge() throws IOException {
+        start(NEVER);
+        String expect = "Expect: 100-continue\r\nConnection: close\r\nContent-Length: ";
+
+        Socket wanted = send(post("/echo", expect + 2));
+        assertThat(new String(wanted.getInputStream().readNBytes(25), ISO_8859_1))
+                .isEqualTo("HTTP/1.1 100 Continue\r\n\r\n");
+        Http.write(wanted, "ok");
+
+        assertThat(rest(wanted)).endsWith("body ok\n");
+        assertThat(rest(send(post("/other", expect + 2)))).startsWith("HTTP/1.1 200");
+        assertThat(rest(send(post("/echo", expect + (Exchange.BODY_BYTES_MAX + 1)))))
+                .startsWith("HTTP/1.1 413")
+                .contains("at most " + Exchange.BODY_BYTES_MAX);
+    }
+
+    @Test
+    void shouldRefuseABodyThatStallsOrDoesNotEnd() throws IOException {
+        start(Duration.ofSeconds(2));
+        Socket stalled = send(post("/echo", "Content-Length: 5") + "ab");
+        String chunk = "100000\r\n" + "x".repeat(1 << 20) + "\r\n";
+
+        Socket endless = send(post("/echo", "Transfer-Encoding: chunked") + chunk.repeat(17));
+
+        assertThat(rest(endless)).startsWith("HTTP/1.1 413");
+        assertThat(rest(stalled)).startsWith("HTTP/1.1 408");
+    }
+
+    @Test
+    void shouldBoundAllBodiesTogetherAndGiveTheRoomBack() throws IOException {
+        start(NEVER);
+        String almostWhole =
+                post("/echo", "Content-Length: " + Exchange.BODY_BYTES_MAX) + "x".repeat(Exchange.BODY_BYTES_MAX - 1);
+        String small = post("/echo", "Connection: close\r\nContent-Length: 100") + "x".repeat(100);
+        for (int i = 0; i < HttpConnections.RECEIVING_BYTES_MAX / Exchange.BODY_BYTES_MAX; i++) {
+            send(almostWhole);
+        }
+
+        await().until(() -> rest(send(small)).startsWith("HTTP/1.1 503"));
+        sockets.get(0).close();
+        await().until(() -> rest(send(small)).startsWith("HTTP/1.1 200"));
     }
 }

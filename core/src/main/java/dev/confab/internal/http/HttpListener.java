@@ -1,5 +1,6 @@
-package dev.confab.internal.statuspage;
+package dev.confab.internal.http;
 
+import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.transport.ShortLivedThread;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -15,16 +16,15 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /** An HTTP/1.1 server with one thread of its own for all connections. A request that waits for its answer holds no thread. Thread-safe. */
-final class HttpListener {
+public final class HttpListener {
 
     private static final int BACKLOG = 1_024;
     private static final long CLOSE_MILLIS_MAX = 1_000;
@@ -35,12 +35,12 @@ final class HttpListener {
     private final ChannelFuture bound;
 
     /** Null until {@link #serve}; no connection is accepted before. */
-    private volatile @Nullable Function<PageRequest, CompletableFuture<PageResponse>> handler;
+    private volatile @Nullable HttpHandler handler;
 
     @SuppressWarnings("deprecation") // the only event loop group that Netty 4.1 and 4.2 both have
-    private HttpListener(InetSocketAddress address, Duration timeout) {
-        HttpConnections connections = new HttpConnections();
-        this.group = new NioEventLoopGroup(1, new DefaultThreadFactory("confab-status-page-io", true));
+    private HttpListener(String name, InetSocketAddress address, HttpLimits limits, @Nullable Supplier<SSLEngine> tls) {
+        HttpConnections connections = new HttpConnections(limits);
+        this.group = new NioEventLoopGroup(1, new DefaultThreadFactory(name + "-io", true));
         this.channels = new DefaultChannelGroup(group.next(), true);
         this.bound = new ServerBootstrap()
                 .group(group)
@@ -52,10 +52,13 @@ final class HttpListener {
                     @Override
                     protected void initChannel(SocketChannel channel) {
                         channels.add(channel);
+                        HttpHandler served = Objects.requireNonNull(handler);
+                        if (tls != null) {
+                            channel.pipeline().addLast(new TlsGate(tls, served));
+                        }
                         channel.pipeline()
                                 .addLast(HttpMessages.codec())
-                                .addLast(new HttpConnection(
-                                        channel, connections, Objects.requireNonNull(handler), timeout));
+                                .addLast(new HttpConnection(channel, connections, served));
                     }
                 })
                 .bind(address)
@@ -65,11 +68,17 @@ final class HttpListener {
     /**
      * Takes the port; clients wait until {@link #serve}.
      *
-     * @param timeout for each step: the client sends its request, the answer is made, the client reads it
+     * @param name what the names of its threads begin with
+     * @param tls gives an engine for each connection; null without TLS
      */
-    static HttpListener bind(InetSocketAddress address, Duration timeout) throws IOException {
+    public static HttpListener bind(String name, Address address, HttpLimits limits, @Nullable Supplier<SSLEngine> tls)
+            throws IOException {
+        InetSocketAddress socket = new InetSocketAddress(address.host(), address.port());
+        if (socket.isUnresolved()) {
+            throw new IOException("this host is unknown here");
+        }
         HttpListener listener =
-                ShortLivedThread.call("confab-status-page-start", () -> new HttpListener(address, timeout));
+                ShortLivedThread.call(name + "-start", () -> new HttpListener(name, socket, limits, tls));
         Throwable failure = listener.bound.cause();
         if (failure != null) {
             listener.close();
@@ -78,22 +87,19 @@ final class HttpListener {
         return listener;
     }
 
-    /**
-     * Accepts clients from now on. The handler runs on the server's thread and must not block. The server completes the handler's future
-     * itself if the time is over, so that work that has not begun is skipped.
-     */
-    void serve(Function<PageRequest, CompletableFuture<PageResponse>> handler) {
+    /** Accepts clients from now on. */
+    public void serve(HttpHandler handler) {
         this.handler = handler;
         Channel server = bound.channel();
         server.eventLoop().execute(() -> server.config().setAutoRead(true));
     }
 
-    int port() {
+    public int port() {
         return ((InetSocketAddress) bound.channel().localAddress()).getPort();
     }
 
     /** Closes the port and all connections, and waits for that. Idempotent. */
-    void close() {
+    public void close() {
         if (isClosed.compareAndSet(false, true)) {
             group.execute(this::closeChannels);
         }

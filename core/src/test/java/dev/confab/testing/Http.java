@@ -1,4 +1,4 @@
-package dev.confab.internal.statuspage;
+package dev.confab.testing;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -7,22 +7,22 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /** Plain requests to a status page on loopback, with any header: clients of the JDK do not let one choose the host. */
-final class Http {
+public final class Http {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final int port;
 
-    Http(int port) {
+    public Http(int port) {
         this.port = port;
     }
 
     /** Returns the whole answer, headers first. */
-    String get(String path, String... headers) throws IOException {
+    public String get(String path, String... headers) throws IOException {
         return send("GET", path, headers);
     }
 
-    String send(String method, String path, String... headers) throws IOException {
+    public String send(String method, String path, String... headers) throws IOException {
         String host = String.join("", headers).contains("Host:") ? "" : "Host: 127.0.0.1:" + port + "\r\n";
         String more = headers.length == 0 ? "" : String.join("\r\n", headers) + "\r\n";
         try (Socket socket = open()) {
@@ -32,13 +32,13 @@ final class Http {
     }
 
     /** A connection on which nothing was said yet. */
-    Socket open() throws IOException {
+    public Socket open() throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setSoTimeout((int) PATIENCE.toMillis());
         return socket;
     }
 
-    static void write(Socket socket, String text) throws IOException {
+    public static void write(Socket socket, String text) throws IOException {
         socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,0 +1,91 @@
+package dev.confab.internal.http;
+
+import io.netty.channel.Channel;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Limits the connections that wait for their client, and the bodies that they hold. At a limit the one that has waited longest is closed,
+ * never the new one, so stalled clients cannot lock out a probe. The handler limits those that wait for an answer. Confined to the server's
+ * thread.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // nothing is left to do if closing fails
+final class HttpConnections {
+    /** How large the answers that clients have not read yet may be together; one that several share counts once. */
+    static final long SENDING_BYTES_MAX = 64 << 20;
+
+    /** How large the bodies of all requests may be together. */
+    static final long RECEIVING_BYTES_MAX = 64 << 20;
+
+    private final HttpLimits limits;
+    private final Set<Channel> fresh = new LinkedHashSet<>();
+    private final Set<Channel> idle = new LinkedHashSet<>();
+    private final Map<Channel, byte[]> sending = new LinkedHashMap<>();
+    private final IdentityHashMap<byte[], Integer> readers = new IdentityHashMap<>();
+    private long sendingBytes;
+    private long receivingBytes;
+
+    HttpConnections(HttpLimits limits) {
+        this.limits = limits;
+    }
+
+    HttpLimits limits() {
+        return limits;
+    }
+
+    /** Adds one that has sent no request yet, or will get no further answer. */
+    void addNew(Channel channel) {
+        add(channel, fresh, limits.newMax());
+    }
+
+    void addIdle(Channel channel) {
+        add(channel, idle, limits.idleMax());
+    }
+
+    void addSending(Channel channel, byte[] body) {
+        remove(channel);
+        sending.put(channel, body);
+        sendingBytes += readers.merge(body, 1, Integer::sum) == 1 ? body.length : 0;
+        while (sending.size() > 1 && (sending.size() > limits.idleMax() || sendingBytes > SENDING_BYTES_MAX)) {
+            closeOldest(sending.keySet());
+        }
+    }
+
+    void remove(Channel channel) {
+        fresh.remove(channel);
+        idle.remove(channel);
+        byte[] body = sending.remove(channel);
+        if (body != null
+                && readers.compute(body, (same, count) -> count == null || count == 1 ? null : count - 1) == null) {
+            sendingBytes -= body.length;
+        }
+    }
+
+    /** Returns whether there is room for so many more bytes of a request's body, which then count until they are released. */
+    boolean reserve(int bytes) {
+        boolean hasRoom = receivingBytes + bytes <= RECEIVING_BYTES_MAX;
+        receivingBytes += hasRoom ? bytes : 0;
+        return hasRoom;
+    }
+
+    void release(int bytes) {
+        receivingBytes -= bytes;
+    }
+
+    private void add(Channel channel, Set<Channel> waiting, int max) {
+        remove(channel);
+        waiting.add(channel);
+        if (waiting.size() > max) {
+            closeOldest(waiting);
+        }
+    }
+
+    private void closeOldest(Set<Channel> waiting) {
+        Channel oldest = waiting.iterator().next();
+        remove(oldest);
+        oldest.close();
+    }
+}

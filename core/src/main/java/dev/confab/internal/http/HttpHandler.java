@@ -1,0 +1,14 @@
+package dev.confab.internal.http;
+
+import java.util.concurrent.CompletableFuture;
+
+/** Answers the requests of a server. It is called on the server's thread, and must not block. */
+public interface HttpHandler {
+    /** The server completes the future itself if the time is over, so that work that has not begun is skipped. */
+    CompletableFuture<Response> answer(Request request);
+
+    /** Returns what the server sends if it refuses a request itself. */
+    default Response refusal(int status, String reason) {
+        return Response.line(status, reason);
+    }
+}
