@@ -5,11 +5,12 @@ module dev.confab {
     requires com.github.benmanes.caffeine;
     requires org.slf4j;
 
-    // The status page.
+    // The status page and the HTTP API.
     requires io.netty.buffer;
     requires io.netty.codec;
     requires io.netty.codec.http;
     requires io.netty.common;
+    requires io.netty.handler;
     requires io.netty.transport;
 
     // The engine's Guava and Objenesis.
@@ -37,6 +38,7 @@ module dev.confab {
     exports dev.confab.access;
     exports dev.confab.format;
     exports dev.confab.history;
+    exports dev.confab.http;
     exports dev.confab.metrics;
     exports dev.confab.model;
     exports dev.confab.replica;

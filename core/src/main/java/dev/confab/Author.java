@@ -2,21 +2,44 @@ package dev.confab;
 
 import dev.confab.access.Credential;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.api.AuthorAccess;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.NameRules;
 import dev.confab.internal.voters.VoterAdmin;
 import dev.confab.model.Limit;
 import dev.confab.model.Outcome;
 import dev.confab.model.Pending;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Somebody on whose behalf a node writes: its commits name them, and beside them the node. A name is not checked: the application says so.
  * A {@link Credential} is verified by the leader, and then only the grants of its user and groups count. Immutable.
  */
 public final class Author {
+
+    static {
+        AuthorAccess.AUTHOR.register(new AuthorAccess() {
+            @Override
+            public Author forCall(Author author, String reason, @Nullable Duration deadline, boolean usesKeys) {
+                WriteContext context = author.context.because(reason).forCall(usesKeys);
+                return new Author(deadline == null ? context : context.within(deadline));
+            }
+
+            @Override
+            public DryRun dryRun(Author author, Command.Assign command) {
+                return author.context.dryRun(command);
+            }
+
+            @Override
+            public CompletableFuture<Outcome> write(Author author, Command.Assign command) {
+                return author.context.node().calls().answer(() -> author.context.write(command));
+            }
+        });
+    }
 
     private final WriteContext context;
 

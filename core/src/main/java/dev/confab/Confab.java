@@ -6,11 +6,14 @@ import dev.confab.history.AuditPage;
 import dev.confab.history.Comparison;
 import dev.confab.history.HistoryRange;
 import dev.confab.history.PastStore;
+import dev.confab.internal.api.ApiOptions;
+import dev.confab.internal.api.ApiServer;
 import dev.confab.internal.concurrent.CallbackQueue;
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.history.BackupFile;
 import dev.confab.internal.history.HistoryDecryptor;
 import dev.confab.internal.history.SealedAudit;
+import dev.confab.internal.http.HttpCodec;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.node.MetricsAccess;
 import dev.confab.internal.node.Node;
@@ -63,6 +66,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A running node: the configuration in this process's memory, kept up to date with the others, and the way to change it.
@@ -102,9 +106,10 @@ public final class Confab implements AutoCloseable {
     private final Queue<FileSource> sources = new ConcurrentLinkedQueue<>();
     private final StartCheck startCheck;
     private final StatusPage statusPage;
+    private final @Nullable ApiServer httpApi;
     private final Closer closer;
 
-    private Confab(ConfabOptions options, Node node, StatusPage statusPage) {
+    private Confab(ConfabOptions options, Node node, StatusPage statusPage, @Nullable ApiServer httpApi) {
         this.node = node;
         this.writeDeadline = options.writeDeadline();
         this.self = new Author(WriteContext.of(node, writeDeadline));
@@ -112,8 +117,12 @@ public final class Confab implements AutoCloseable {
         this.liveStartWithin = options.liveStartWithin();
         this.startCheck = new StartCheck(node, liveWithin, liveStartWithin);
         this.statusPage = statusPage;
+        this.httpApi = httpApi;
         this.closer = new Closer(options.node(), this::closeParts);
         statusPage.show(node, startCheck);
+        if (httpApi != null) {
+            httpApi.serve(this, node);
+        }
     }
 
     /**
@@ -133,9 +142,18 @@ public final class Confab implements AutoCloseable {
 
     private static Confab start(ConfabOptions options, Function<NodeOptions, Node> startNode) {
         StatusPage statusPage = StatusPage.listen(options.statusPage());
+        ApiServer httpApi = null;
         try {
-            return new Confab(options, startNode.apply(options.node()), statusPage);
+            ApiOptions api = options.httpApi();
+            if (api != null) {
+                HttpCodec.require("httpApi(...)");
+                httpApi = ApiServer.listen(api);
+            }
+            return new Confab(options, startNode.apply(options.node()), statusPage, httpApi);
         } catch (RuntimeException | Error e) {
+            if (httpApi != null) {
+                httpApi.close();
+            }
             statusPage.close();
             throw e;
         }
@@ -717,6 +735,9 @@ public final class Confab implements AutoCloseable {
 
     private void closeParts() {
         statusPage.close();
+        if (httpApi != null) {
+            httpApi.close();
+        }
         sources.forEach(FileSource::stop);
         node.close();
     }

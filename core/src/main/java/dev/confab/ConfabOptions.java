@@ -7,6 +7,8 @@ import dev.confab.gossip.transport.Tls;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.history.HistoryOptions;
+import dev.confab.http.HttpApi;
+import dev.confab.internal.api.ApiOptions;
 import dev.confab.internal.gossip.membership.NodeMetadata;
 import dev.confab.internal.gossip.membership.Seed;
 import dev.confab.internal.local.NodeOptions;
@@ -37,9 +39,11 @@ public final class ConfabOptions {
     private final Duration liveStartWithin;
     private final boolean hasShutdownHook;
     private final @Nullable PageOptions statusPage;
+    private final @Nullable ApiOptions httpApi;
 
     private ConfabOptions(NodeOptions node, Builder builder) {
         this.node = node;
+        this.httpApi = builder.httpApi;
         this.liveStartWithin = builder.liveStartWithin;
         this.writeDeadline = builder.writeDeadline;
         this.hasShutdownHook = node.isReplaceable() && builder.allowsShutdownHook;
@@ -76,6 +80,11 @@ public final class ConfabOptions {
     @Nullable
     PageOptions statusPage() {
         return statusPage;
+    }
+
+    @Nullable
+    ApiOptions httpApi() {
+        return httpApi;
     }
 
     /** Collects options. Not thread-safe. */
@@ -118,6 +127,7 @@ public final class ConfabOptions {
         private HistoryOptions history = HistoryOptions.DEFAULT;
         private @Nullable Address statusPage;
         private boolean isStatusPageShownBeyondLoopback;
+        private @Nullable ApiOptions httpApi;
 
         private Builder() {}
 
@@ -477,6 +487,12 @@ public final class ConfabOptions {
             return this;
         }
 
+        /** Serves the HTTP API, through which programs that are no members read and write. Needs {@code netty-codec-http}. Default: none. */
+        public Builder httpApi(HttpApi api) {
+            this.httpApi = ApiOptions.OF.get().apply(Objects.requireNonNull(api, "api"));
+            return this;
+        }
+
         /** One of the limits that the cluster is founded with; means nothing to a node that joins a cluster. */
         public Builder limit(Limit limit, long max) {
             this.limits = limits.with(limit, max);
@@ -522,6 +538,9 @@ public final class ConfabOptions {
                     backups,
                     Objects.requireNonNullElse(closeWithin, isPod ? PodDefaults.CLOSE_WITHIN : CLOSE_WITHIN_MIN));
             OptionChecks.check(options, isSingle);
+            if (httpApi != null) {
+                httpApi.check(!tokenIssuers.isEmpty());
+            }
             return new ConfabOptions(options, this);
         }
 

@@ -107,7 +107,7 @@ public final class ConfigSchema {
 
     /** What the present values break, at most the first hundred; checks all of them, on this node. Under a sealed prefix a value that this node cannot decrypt is listed too. */
     public List<Violation> breaches() {
-        return node.writes().breaches(namespace).listed();
+        return node.writes().breaches(namespace, context.encryption()).listed();
     }
 
     /** Adds these rules, or puts them in the place of those about the same, all as one commit. */

@@ -111,12 +111,11 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
     }
 
     CompletableFuture<Outcome> write(WriteContext context) {
-        return context.request(by -> write(by, context.deadline()));
+        return context.request(by -> write(by, context.deadline(), context.encryption()));
     }
 
-    private CompletableFuture<Outcome> write(Requester by, Duration deadline) {
+    private CompletableFuture<Outcome> write(Requester by, Duration deadline, Encryption encryption) {
         long deadlineNanos = node.nanoTime() + deadline.toNanos();
-        Encryption encryption = node.writes().encryption();
         Supplier<Duration> left =
                 () -> Duration.ofNanos(Math.max(0, deadlineNanos + encryption.spentNanos() - node.nanoTime()));
         IntFunction<CompletableFuture<Outcome>> attempt =

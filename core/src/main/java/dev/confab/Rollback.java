@@ -144,7 +144,7 @@ public final class Rollback {
      */
     public RollbackPreview preview() {
         State present = node.replica().state();
-        Encryption encryption = node.writes().encryption();
+        Encryption encryption = context.encryption();
         List<Comparison> differences = new ArrayList<>();
         pasts().forEach((name, then) -> {
             SortedMap<String, String> now = only(present.namespace(name).toMap(), name);

@@ -11,8 +11,10 @@ import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.write.Encryption;
 import dev.confab.internal.write.Writer;
+import dev.confab.model.Condition;
 import dev.confab.model.Outcome;
 import dev.confab.rollout.Audience;
+import dev.confab.rollout.RolloutException;
 import dev.confab.rollout.RolloutPreview;
 import dev.confab.rollout.Step;
 import java.time.Duration;
@@ -31,6 +33,7 @@ public final class Rollout {
     private static final Log log = Log.of(Rollout.class);
 
     private final List<Operation> operations = new ArrayList<>();
+    private final List<Condition> conditions = new ArrayList<>();
     private WriteContext context;
     private Audience audience = Audience.nodes();
     private List<Step> steps = List.of();
@@ -50,6 +53,12 @@ public final class Rollout {
     /** Removes the key. */
     public Rollout remove(String namespace, String key) {
         operations.add(new Operation.Remove(SystemNamespaces.requireFree(namespace), key));
+        return this;
+    }
+
+    /** Lets {@link #start} fail if anything in the namespace has changed after that revision. */
+    public Rollout ifRevision(String namespace, long revision) {
+        conditions.add(new Condition.Unchanged(SystemNamespaces.requireFree(namespace), revision));
         return this;
     }
 
@@ -105,7 +114,7 @@ public final class Rollout {
         Node node = context.node();
         Command.StartRollout command = command();
         DryRun dryRun = context.dryRun(command);
-        List<String> plan = forecast(node, command)
+        List<String> plan = forecast(context, command)
                 .thenApply(Forecast::lines)
                 .exceptionally(failure -> List.of(
                         "the nodes could not be asked: " + failure.getCause().getMessage()))
@@ -120,19 +129,22 @@ public final class Rollout {
      * Starts it, and logs the warnings of its {@link #preview}. It goes on if this node is closed.
      *
      * @return a future of its id. It fails as those of {@link ConfigMap} do, also if the candidates break the schema; with {@link
-     *     dev.confab.rollout.RolloutException} if a namespace has an open rollout, a key has a temporary value, or nothing would change;
+     *     dev.confab.rollout.RolloutException} if a namespace has an open rollout, a key has a temporary value, {@link #ifRevision} does not hold, or nothing would change;
      *     and with {@link dev.confab.model.RulesUpgradeRequiredException} until an upgraded cluster has the rules for rollouts
      * @throws IllegalArgumentException if it has no keys or no steps, or steps or observation time are not allowed
      */
     public CompletableFuture<String> start() {
         Command.StartRollout command = command();
-        return context.node().calls().answer(() -> start(context, command));
+        return context.node().calls().answer(() -> start(context, command, List.copyOf(conditions)));
     }
 
     /** The nodes are asked first: afterwards those with the candidates would count as taken. The start does not wait for them. */
-    private static CompletableFuture<String> start(WriteContext context, Command.StartRollout command) {
-        CompletableFuture<Forecast> forecast = forecast(context.node(), command);
-        CompletableFuture<String> started = context.write(command).thenApply(Rollout::id);
+    private static CompletableFuture<String> start(
+            WriteContext context, Command.StartRollout command, List<Condition> conditions) {
+        CompletableFuture<Forecast> forecast = forecast(context, command);
+        CompletableFuture<String> started = context.write(
+                        conditions.isEmpty() ? command : new Command.Checked(command, conditions, false))
+                .thenApply(Rollout::id);
         started.thenAcceptBoth(
                 forecast,
                 (id, expected) -> expected.warnings()
@@ -141,9 +153,10 @@ public final class Rollout {
     }
 
     /** The forecast leaves out keys that keep their value, which it can tell only by the stored text. */
-    private static CompletableFuture<Forecast> forecast(Node node, Command.StartRollout command) {
+    private static CompletableFuture<Forecast> forecast(WriteContext context, Command.StartRollout command) {
+        Node node = context.node();
         State state = node.replica().state();
-        Encryption encryption = node.writes().encryption();
+        Encryption encryption = context.encryption();
         List<Operation> comparable = command.operations().stream()
                 .map(each -> each instanceof Operation.Put put
                                 && encryption.isStored(state, put.namespace(), put.key(), put.value())
@@ -160,6 +173,10 @@ public final class Rollout {
     }
 
     private static String id(Outcome started) {
+        if (started instanceof Outcome.Conflict conflict) {
+            throw new RolloutException(conflict.failed().namespace() + " was changed in revision " + conflict.actual()
+                    + ", so the rollout was not started; look again, then decide");
+        }
         return RolloutRecord.id(Writes.committed(started).token().epochCounter(), started.revision());
     }
 

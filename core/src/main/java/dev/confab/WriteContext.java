@@ -3,6 +3,7 @@ package dev.confab;
 import dev.confab.access.Credential;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.permissions.Permissions;
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.write.BearerToken;
@@ -19,21 +20,26 @@ import org.jspecify.annotations.Nullable;
  * By whom, why and within what time a node writes. Immutable.
  *
  * @param credential null if the node's certificate counts
+ * @param keyring the private keys that its writes may use
+ * @param checksOwnGrants whether its dry runs check the grants of the node's certificate
  */
 record WriteContext(
         Node node,
         String author,
         String reason,
         Duration deadline,
-        @Nullable Credential credential) {
+        @Nullable Credential credential,
+        Keyring keyring,
+        boolean checksOwnGrants) {
 
     /** On behalf of the node itself, without a reason. */
     static WriteContext of(Node node, Duration deadline) {
-        return new WriteContext(node, Writes.author(node), "", deadline, null);
+        return new WriteContext(
+                node, Writes.author(node), "", deadline, null, node.reads().keyring(), true);
     }
 
     WriteContext as(String newAuthor) {
-        return new WriteContext(node, newAuthor, reason, deadline, credential);
+        return new WriteContext(node, newAuthor, reason, deadline, credential, keyring, checksOwnGrants);
     }
 
     WriteContext as(Credential newCredential) {
@@ -42,20 +48,31 @@ record WriteContext(
                     "a token goes only to the voters' certificates, and this node does not know them;"
                             + " start it with Tls.voters(...)");
         }
-        return new WriteContext(node, author, reason, deadline, newCredential);
+        return new WriteContext(node, author, reason, deadline, newCredential, keyring, checksOwnGrants);
     }
 
     WriteContext because(String newReason) {
-        return new WriteContext(node, author, newReason, deadline, credential);
+        return new WriteContext(node, author, newReason, deadline, credential, keyring, checksOwnGrants);
     }
 
     WriteContext within(Duration newDeadline) {
-        return new WriteContext(node, author, reason, Writes.requireDeadline(newDeadline), credential);
+        return new WriteContext(
+                node, author, reason, Writes.requireDeadline(newDeadline), credential, keyring, checksOwnGrants);
+    }
+
+    /** For an operation of the HTTP API, which checks rights itself. */
+    WriteContext forCall(boolean usesKeys) {
+        return new WriteContext(node, author, reason, deadline, credential, usesKeys ? keyring : Keyring.EMPTY, false);
+    }
+
+    /** For one write or preview. */
+    Encryption encryption() {
+        return new Encryption(keyring);
     }
 
     /** Returns a future for the node's own steps; see {@link Node#calls}. Call it on the application's thread, as {@link #request}. */
     CompletableFuture<Outcome> write(Command command) {
-        return request(by -> node.write(by, command, deadline));
+        return request(by -> node.writes().write(by, command, deadline, encryption()));
     }
 
     /**
@@ -79,11 +96,12 @@ record WriteContext(
 
     /** What the command would do, by what this node has now. Only the leader knows who a token is, so grants are checked only without one. */
     DryRun dryRun(Command command) {
-        Encryption encryption = node.writes().encryption();
+        Encryption encryption = encryption();
         Rehearsal rehearsal = node.writes().rehearse(author, reason, command, encryption);
         DryRunEvaluation evaluation = rehearsal.evaluation();
         Permissions permissions = node.permissions();
-        boolean knowsCaller = credential == null && permissions.voters().isSet();
+        boolean knowsCaller =
+                checksOwnGrants && credential == null && permissions.voters().isSet();
         return DryRun.of(
                 knowsCaller
                         ? new Rehearsal(evaluation.sentBy(permissions.self(), command), rehearsal.failure())

@@ -6,6 +6,7 @@ import dev.confab.gossip.DnsDiscovery;
 import dev.confab.gossip.transport.ClusterSecret;
 import dev.confab.gossip.transport.Tls;
 import dev.confab.history.HistoryOptions;
+import dev.confab.internal.api.ApiProperties;
 import dev.confab.internal.text.Log;
 import dev.confab.model.Limit;
 import dev.confab.spring.SharedNodes.Identity;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +80,7 @@ final class OptionProperties {
         setTimes();
         setVoters();
         setApplicationLabel(application);
+        apply("http-api", () -> ApiProperties.read(this::joined).ifPresent(options::httpApi));
         set("status-page", TEXT, options::statusPage);
         setFlag("status-page-beyond-loopback", options::statusPageBeyondLoopback);
     }
@@ -246,6 +249,12 @@ final class OptionProperties {
         } catch (IllegalArgumentException | UncheckedIOException e) {
             throw new IllegalArgumentException(PREFIX + name + " is not usable: " + e.getMessage(), e);
         }
+    }
+
+    /** A text, or the elements of a list with commas between them; empty if it is blank. */
+    private Optional<String> joined(String name) {
+        return Optional.of(String.join(",", get(name, Bindable.listOf(String.class), List.of())))
+                .filter(text -> !text.isBlank());
     }
 
     private Path path(String name) {

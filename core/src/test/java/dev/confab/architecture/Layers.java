@@ -20,6 +20,7 @@ public final class Layers {
             "dev.confab.gossip.transport",
             "dev.confab.gossip.wire",
             "dev.confab.history",
+            "dev.confab.http",
             "dev.confab.metrics",
             "dev.confab.model",
             "dev.confab.replica",
@@ -34,13 +35,13 @@ public final class Layers {
 
     /**
      * The packages under {@code dev.confab.internal}, from bottom to top: each may name those of the lines above its own, and the API
-     * except {@code dev.confab} itself. A package that is not listed counts as part of its parent.
+     * except {@code dev.confab} itself, through which only {@code api} writes. A package that is not listed counts as part of its parent.
      */
     private static final List<Set<String>> INTERNAL = List.of(
             Set.of("access", "text"),
             Set.of("concurrent", "gossip.wire", "journal", "schema"),
             Set.of("gossip.broadcast", "gossip.membership", "gossip.transport", "state", "validation"),
-            Set.of("seal"),
+            Set.of("http", "json", "seal"),
             Set.of("format", "gossip", "raft", "replica", "source", "token"),
             Set.of("history", "watch"),
             Set.of("backup", "settings"),
@@ -50,12 +51,12 @@ public final class Layers {
             Set.of("voters"),
             Set.of("health", "permissions", "rollout", "usage"),
             Set.of("node"),
-            Set.of("statuspage"));
+            Set.of("api", "statuspage"));
 
-    /** Programs that use Confab, and the internals that they may name: benchmarks measure some, the command line shares helpers for texts. */
+    /** Programs that use Confab, and the internals that they may name: benchmarks measure some, the command line is a client of the API's operations, and seals for them. */
     private static final Map<String, Set<String>> PROGRAMS = Map.of(
             "dev.confab.cli",
-            Set.of("text"),
+            Set.of("api", "http", "json", "text", "write"),
             "dev.confab.examples",
             Set.of(),
             "dev.confab.benchmarks",
@@ -168,7 +169,9 @@ public final class Layers {
             }
         }
         if (!named.startsWith(INTERNAL_PREFIX)) {
-            return !named.equals("dev.confab") || !from.startsWith(INTERNAL_PREFIX);
+            return !named.equals("dev.confab")
+                    || !from.startsWith(INTERNAL_PREFIX)
+                    || area(from).equals("api");
         }
         Optional<String> program = program(from);
         if (program.isPresent()) {

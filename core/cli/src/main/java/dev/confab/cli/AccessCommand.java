@@ -1,8 +1,10 @@
 package dev.confab.cli;
 
+import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.access.AccessMode;
 import dev.confab.access.Grant;
+import dev.confab.internal.json.Json;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,14 +22,14 @@ import picocli.CommandLine.Option;
             AccessModeCommand.Off.class
         },
         footer = {"", "Example:", "  confab access --in prod/acme"})
-final class AccessCommand extends ClusterCommand {
+final class AccessCommand extends MemberCommand {
 
     /** An option, not an argument, so that a mistyped subcommand fails. */
     @Option(names = "--in", paramLabel = "PATH", description = "Only the grants that apply in or below this namespace.")
     private String path = Grant.EVERYTHING;
 
     @Override
-    Report run(Confab confab) {
+    Report run(Confab confab, Author author) {
         GrantScope.warnIfUnknown(confab, program(), path);
         AccessMode mode = confab.access().mode();
         List<Grant> grants = confab.access().grants().stream()

@@ -1,7 +1,9 @@
 package dev.confab.cli;
 
+import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.access.Permission;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -14,7 +16,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "confab access explain [OPTIONS] PRINCIPAL (NAMESPACE | --everything)",
         description = "Shows what a principal may do in a namespace, and by which grants.",
         footer = {"", "Example:", "  confab access explain user:bob prod/acme/orders"})
-final class AccessExplainCommand extends ClusterCommand {
+final class AccessExplainCommand extends MemberCommand {
 
     @Parameters(index = "0", paramLabel = "PRINCIPAL", description = AccessGrantCommand.PRINCIPAL)
     private String principal = "";
@@ -31,7 +33,7 @@ final class AccessExplainCommand extends ClusterCommand {
     }
 
     @Override
-    Report run(Confab confab) {
+    Report run(Confab confab, Author author) {
         Permission permission = confab.access().explain(principal, scope.of(arguments));
         GrantScope.warnIfUnknown(confab, program(), permission.namespace());
         warnIfVotersAreUnknown(program(), principal);

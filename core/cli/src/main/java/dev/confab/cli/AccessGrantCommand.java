@@ -5,6 +5,7 @@ import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import dev.confab.model.Outcome;
 import java.util.List;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "  confab access grant cert:orders.acme.example prod/acme/orders WRITE",
             "  confab access grant group:platform --everything ADMIN"
         })
-final class AccessGrantCommand extends WriteCommand {
+final class AccessGrantCommand extends AdminCommand {
 
     static final String PRINCIPAL = "cert:NAME, user:SUBJECT or group:NAME.";
 

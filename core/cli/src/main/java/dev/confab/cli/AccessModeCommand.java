@@ -4,13 +4,14 @@ import dev.confab.Access;
 import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.access.AccessMode;
+import dev.confab.internal.json.Json;
 import dev.confab.model.Outcome;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The commands that set what the voters do with a write that no grant allows. */
-abstract class AccessModeCommand extends WriteCommand {
+abstract class AccessModeCommand extends AdminCommand {
 
     @Mixin
     private WriteOptions writeOptions = new WriteOptions();

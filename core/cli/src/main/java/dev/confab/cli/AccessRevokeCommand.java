@@ -6,6 +6,7 @@ import dev.confab.Confab;
 import dev.confab.access.AccessMode;
 import dev.confab.access.Permission;
 import dev.confab.access.Revocation;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import dev.confab.model.Outcome;
 import dev.confab.model.Pending;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "confab access revoke [OPTIONS] PRINCIPAL (NAMESPACE | --everything)",
         description = "Removes the grant for exactly that namespace, and says what remains and what goes on.",
         footer = {"", "Example:", "  confab access revoke user:bob prod/acme"})
-final class AccessRevokeCommand extends WriteCommand {
+final class AccessRevokeCommand extends AdminCommand {
 
     @Parameters(index = "0", paramLabel = "PRINCIPAL", description = AccessGrantCommand.PRINCIPAL)
     private String principal = "";

@@ -4,6 +4,7 @@ import dev.confab.Access;
 import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.access.Grant;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Command;
         name = "whoami",
         description = "Asks the leader who you are, by your token or else your certificate, and lists your grants.",
         footer = {"", "Example:", "  confab access whoami --token-file ~/.confab-token"})
-final class AccessWhoamiCommand extends WriteCommand {
+final class AccessWhoamiCommand extends AdminCommand {
 
     @Override
     Report run(Confab confab, Author author) {

@@ -1,70 +1,83 @@
 package dev.confab.cli;
 
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
-import dev.confab.rollout.Adoption;
-import dev.confab.rollout.PendingRestarts;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Which nodes applied or rejected a write. Each node is in exactly one of applied, rejecting, pending and silent. Immutable. */
-record AdoptionReport(
-        SortedSet<String> applied,
-        NavigableMap<String, String> rejecting,
-        SortedSet<String> pending,
-        SortedSet<String> silent,
-        List<PendingRestarts.Key> restarts) {
+record AdoptionReport(JsonObject adoption, Collection<String> namespaces) {
+    /** The longest wait that the operation takes. */
+    private static final Duration ASK_MAX = Duration.ofSeconds(10);
 
-    /** Combines the answers about several revisions; for each node the worst one counts. */
-    static AdoptionReport of(List<Adoption> adoptions, List<PendingRestarts.Key> restarts) {
-        SortedSet<String> applied = new TreeSet<>();
-        NavigableMap<String, String> rejecting = new TreeMap<>();
-        SortedSet<String> pending = new TreeSet<>();
-        SortedSet<String> silent = new TreeSet<>();
-        for (Adoption adoption : adoptions) {
-            applied.addAll(adoption.applied());
-            adoption.rejecting().forEach(rejecting::putIfAbsent);
-            pending.addAll(adoption.pending());
-            silent.addAll(adoption.silent());
+    /** Waits until all nodes have applied or rejected what set the keys of the write, or the time is over. */
+    static AdoptionReport await(Cluster cluster, Written written, Duration atMost) {
+        ApiRequest question = ApiRequest.get("adoption");
+        for (String revision : written.answer().texts("setBy")) {
+            question = question.with("revision", revision);
         }
-        pending.removeAll(rejecting.keySet());
-        silent.removeIf(node -> rejecting.containsKey(node) || pending.contains(node));
-        applied.removeIf(node -> rejecting.containsKey(node) || pending.contains(node) || silent.contains(node));
-        return new AdoptionReport(applied, rejecting, pending, silent, restarts);
+        long untilNanos = System.nanoTime() + atMost.toNanos();
+        while (true) {
+            long leftMillis = Math.max(0, TimeUnit.NANOSECONDS.toMillis(untilNanos - System.nanoTime()));
+            JsonObject adoption = cluster.send(question.with("wait", Math.min(leftMillis, ASK_MAX.toMillis()) + "ms"));
+            if (leftMillis <= ASK_MAX.toMillis()
+                    || (adoption.texts("pending").isEmpty()
+                            && adoption.texts("silent").isEmpty())) {
+                return new AdoptionReport(adoption, written.namespaces());
+            }
+        }
     }
 
     /** Returns the report of the write with this added. */
     Report after(Report write) {
-        int nodes = applied.size() + rejecting.size() + pending.size() + silent.size();
-        String summary = "applied by " + applied.size() + " of " + nodes + (nodes == 1 ? " node\n" : " nodes\n");
+        int applied = adoption.texts("applied").size();
+        int nodes = applied
+                + rejecting().size()
+                + adoption.texts("pending").size()
+                + adoption.texts("silent").size();
+        String summary = "applied by " + applied + " of " + nodes + (nodes == 1 ? " node\n" : " nodes\n");
         return new Report(exitCode(), write.text() + summary, write.complaint(), write.json())
-                .with(complaint(), json());
+                .with(complaint(), adoption.select("applied", "rejecting", "pending", "silent"))
+                .with("", Json.object("restarts", restarts()));
+    }
+
+    private Map<String, String> rejecting() {
+        return adoption.textsByName("rejecting");
+    }
+
+    private List<JsonObject> restarts() {
+        return adoption.objects("restarts").stream()
+                .filter(key -> namespaces.contains(key.text("namespace")))
+                .toList();
     }
 
     private int exitCode() {
-        if (!rejecting.isEmpty()) {
+        if (!rejecting().isEmpty()) {
             return ExitCode.REFUSED;
         }
-        return pending.isEmpty() && silent.isEmpty() ? ExitCode.DONE : ExitCode.NO_QUORUM;
+        return adoption.texts("pending").isEmpty() && adoption.texts("silent").isEmpty()
+                ? ExitCode.DONE
+                : ExitCode.NO_QUORUM;
     }
 
     private String complaint() {
         List<String> lines = new ArrayList<>();
-        rejecting.forEach((node, reason) -> lines.add(node + " rejects it: " + Passwords.masked(reason)));
-        restarts.forEach(key -> lines.add(key.node() + " needs a restart: its bean " + key.bean() + " takes "
-                + key.key() + " only at the start"));
-        addNodes(lines, "not applied yet by ", pending);
-        addNodes(lines, "no answer from ", silent);
-        if (!rejecting.isEmpty()) {
-            lines.add("the change is stored all the same, and the next start of these nodes may fail on it:"
-                    + " correct it or roll it back");
+        rejecting().forEach((node, reason) -> lines.add(node + " rejects it: " + Passwords.masked(reason)));
+        restarts()
+                .forEach(key -> lines.add(key.text("node") + " needs a restart: its bean " + key.text("bean")
+                        + " takes " + key.text("key") + " only at the start"));
+        addNodes(lines, "not applied yet by ", adoption.texts("pending"));
+        addNodes(lines, "no answer from ", adoption.texts("silent"));
+        if (!rejecting().isEmpty()) {
+            lines.add(
+                    "the change is stored all the same, and the next start of these nodes may fail on it: correct it or roll it back");
         } else if (exitCode() != ExitCode.DONE) {
             lines.add("the change is stored, but not all nodes have confirmed it: see confab status");
         }
@@ -75,14 +88,5 @@ record AdoptionReport(
         if (!nodes.isEmpty()) {
             lines.add(words + String.join(", ", nodes));
         }
-    }
-
-    private Map<String, Object> json() {
-        List<Map<String, Object>> keys = restarts.stream()
-                .map(key -> Json.object(
-                        "node", key.node(), "namespace", key.namespace(), "key", key.key(), "bean", key.bean()))
-                .toList();
-        return Json.object(
-                "applied", applied, "rejecting", rejecting, "pending", pending, "silent", silent, "restarts", keys);
     }
 }

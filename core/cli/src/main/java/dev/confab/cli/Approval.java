@@ -1,20 +1,11 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
-import dev.confab.history.Comparison;
-import dev.confab.model.Condition;
-import dev.confab.model.Outcome;
 import java.util.Collection;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.LongFunction;
-import java.util.function.Supplier;
+import java.util.List;
 import picocli.CommandLine.Option;
 
 /** Shows what a command would change, asks before it changes more than one key, and writes exactly what it showed. Used once. */
 final class Approval {
-
-    /** Passed as the revision to write without a condition. */
-    static final long ANY_REVISION = Long.MAX_VALUE;
 
     /** How often a write is planned while others keep changing its namespace. */
     static final int ATTEMPTS_MAX = 20;
@@ -39,61 +30,52 @@ final class Approval {
     }
 
     /**
-     * Plans a write, has it approved if it must be, and commits it.
+     * Makes a dry run of a write in that namespace, has it approved if it must be, and commits it.
      *
-     * @param planner plans it for the present state; called again if the namespace has changed
-     * @param write commits it unless the namespace has changed after that revision
      * @return a conflict if it would now do something else than was approved
      * @throws RefusedException if it is not approved
      */
-    Outcome write(
-            Confab confab,
-            ConfabCommand program,
-            Supplier<Plan> planner,
-            LongFunction<CompletableFuture<Outcome>> write) {
+    Written write(Cluster cluster, ConfabCommand program, String namespace, ApiRequest write) {
         for (int attempt = 1; ; attempt++) {
-            Plan plan = planner.get();
-            if (isAsked(plan.differences())) {
-                require(program, plan.differences(), plan.rollouts());
-                ClusterCommand.await(confab.sync());
-                return writeApproved(program, plan, planner, write);
+            Preview preview = Preview.of(cluster, write);
+            if (isAsked(preview.differences())) {
+                show(program, preview);
+                cluster.send(ApiRequest.get("head").with("sync", true));
+                return writeApproved(cluster, program, List.of(namespace), write, preview);
             }
             // Nobody is asked, so the difference is shown once it is known to be the one that was written.
             boolean isForced = attempt == ATTEMPTS_MAX && (isGiven || isLimitedToNamedKeys);
-            Outcome outcome = ClusterCommand.await(write.apply(isForced ? ANY_REVISION : plan.revision()));
-            if (!(outcome instanceof Outcome.Conflict)) {
-                require(program, plan.differences(), plan.rollouts());
+            Written written =
+                    cluster.write(isForced ? write : write.ifUnchangedSince(preview.position()), List.of(namespace));
+            if (!written.isConflict()) {
+                show(program, preview);
                 if (isForced && !program.isJson()) {
                     program.warn("the namespace changes all the time; confab history has the exact difference");
                 }
-                return outcome;
+                return written;
             }
             if (attempt == ATTEMPTS_MAX) {
                 program.warn(TOO_BUSY);
-                return outcome;
+                return written;
             }
         }
     }
 
     /** A change of another key does not void the answer, as long as the write still does the same. */
-    private static Outcome writeApproved(
-            ConfabCommand program,
-            Plan approved,
-            Supplier<Plan> planner,
-            LongFunction<CompletableFuture<Outcome>> write) {
+    private static Written writeApproved(
+            Cluster cluster, ConfabCommand program, List<String> namespaces, ApiRequest write, Preview approved) {
         for (int attempt = 1; ; attempt++) {
-            Plan plan = planner.get();
-            if (!plan.hasEffectOf(approved)) {
-                Condition unchanged = new Condition.Unchanged(plan.namespace(), approved.revision());
-                return new Outcome.Conflict(plan.revision(), unchanged, plan.revision());
+            Preview preview = Preview.of(cluster, write);
+            if (!preview.hasEffectOf(approved)) {
+                return Written.conflict(cluster, namespaces, preview.revision());
             }
-            Outcome outcome = ClusterCommand.await(write.apply(plan.revision()));
-            if (!(outcome instanceof Outcome.Conflict)) {
-                return outcome;
+            Written written = cluster.write(write.ifUnchangedSince(preview.position()), namespaces);
+            if (!written.isConflict()) {
+                return written;
             }
             if (attempt == ATTEMPTS_MAX) {
                 program.warn(TOO_BUSY);
-                return outcome;
+                return written;
             }
         }
     }
@@ -103,24 +85,25 @@ final class Approval {
      *
      * @throws RefusedException if the user declines, or there is no terminal
      */
-    void require(ConfabCommand program, Collection<Comparison> differences, RolloutNotices rollouts) {
+    private void show(ConfabCommand program, Preview preview) {
+        List<Diff> differences = preview.differences();
         Console console = program.console();
         boolean isAsked = isAsked(differences);
         if (!program.isJson()) {
-            console.out().print(Differences.text(differences));
+            console.out().print(Diff.text(differences));
             console.out().flush();
         } else if (isAsked) {
-            console.err().print(Differences.text(differences)); // out is for JSON alone
+            console.err().print(Diff.text(differences)); // out is for JSON alone
         }
         if (isAsked) {
-            console.err().print(rollouts.text());
-            int keys = Differences.keys(differences);
+            console.err().print(preview.rollouts().text());
+            int keys = Diff.keys(differences);
             confirm(console, "this changes " + keys + " keys", "Change " + keys + " keys?");
         }
     }
 
-    private boolean isAsked(Collection<Comparison> differences) {
-        return !isGiven && Differences.keys(differences) > 1;
+    private boolean isAsked(Collection<Diff> differences) {
+        return !isGiven && Diff.keys(differences) > 1;
     }
 
     /**

@@ -1,6 +1,8 @@
 package dev.confab.cli;
 
+import dev.confab.Author;
 import dev.confab.Confab;
+import dev.confab.internal.json.Json;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -9,7 +11,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Writes all namespaces with their history to a file, secrets in the clear unless they are sealed, for confab restore.",
         footer = {"", "Example:", "  confab backup shop.backup"})
-final class BackupCommand extends ClusterCommand {
+final class BackupCommand extends MemberCommand {
 
     @Parameters(paramLabel = "FILE")
     private Path file = Path.of("");
@@ -20,8 +22,13 @@ final class BackupCommand extends ClusterCommand {
     }
 
     @Override
-    Report run(Confab confab) {
-        awaitHistory(confab);
+    boolean needsHistory() {
+        return true;
+    }
+
+    @Override
+    Report run(Confab confab, Author author) {
+
         long revision = confab.backup(file);
         return Report.done(
                 "revision " + revision + " is in " + file + "\n",

@@ -1,34 +1,46 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
+import dev.confab.access.InvalidTokenException;
+import dev.confab.internal.api.Findings;
+import dev.confab.internal.api.Problem;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** A command that asks the cluster or changes it: joins, says what came of it, leaves. Used once. */
+/** A command that asks the cluster or changes it, through a URL or as a member that joins and leaves. Used once. */
 abstract class ClusterCommand extends ProgramCommand {
+    /** Does it. What it throws is told by {@link Failure}. */
+    abstract Report run(Cluster cluster);
 
-    /** Does it on a node that is ready. What it throws is told by {@link Failure}. */
-    abstract Report run(Confab confab);
+    /** Whether these arguments make it write. A member then acts with the user's token if there is one, else with its certificate. */
+    boolean isWriting() {
+        return false;
+    }
 
-    /** Reads what must be right before anything is sent. */
-    void beforeJoining() {}
-
-    /** Whether its node gets the keys of {@code --key-file}. */
+    /** Whether a member's node gets the keys of {@code --key-file}. */
     boolean isDecrypting() {
         return true;
     }
 
+    /** Checks the arguments and reads the files that must be right before anything is sent. */
+    void prepare() {}
+
+    /** The URL to use; empty to join. */
+    Optional<String> url() {
+        return program().settings().url();
+    }
+
     @Override
     public final Integer call() {
-        beforeJoining();
-        Connection connection =
-                isDecrypting() ? program().decryptingConnection() : program().connection();
-        return connection.use(confab -> {
-            warnOfUnknownNamespaces(confab);
-            Report report = run(confab);
+        prepare();
+        return program().use(url(), isWriting(), isDecrypting(), cluster -> {
+            namespaces().stream()
+                    .filter(cluster::isUnknown)
+                    .forEach(namespace -> program().warn(unknown(namespace)));
+            Report report = run(cluster);
             program().print(report);
-            if (confab.leader().isEmpty()) {
+            if (isLeaderless(cluster)) {
                 program()
                         .complain("nobody leads the cluster, so what is read may be old and nothing can be written:"
                                 + (program().settings().discovery().isPresent()
@@ -37,6 +49,15 @@ abstract class ClusterCommand extends ProgramCommand {
             }
             return report.exitCode();
         });
+    }
+
+    /** The command is done, whatever becomes of this question. */
+    private static boolean isLeaderless(Cluster cluster) {
+        try {
+            return !cluster.head().has("leader");
+        } catch (Problem | RefusedException | InvalidTokenException e) {
+            return false;
+        }
     }
 
     /** The namespaces that should exist: by default all arguments that the help calls NAMESPACE. */
@@ -48,28 +69,8 @@ abstract class ClusterCommand extends ProgramCommand {
                 .toList();
     }
 
-    private void warnOfUnknownNamespaces(Confab confab) {
-        for (String namespace : namespaces()) {
-            if (!isKnown(confab, namespace)) {
-                program().warn(unknown(namespace));
-            }
-        }
-    }
-
-    /** @throws IllegalArgumentException if no namespace can have that name */
-    static boolean isKnown(Confab confab, String namespace) {
-        return confab.namespaces().contains(confab.map(namespace).name());
-    }
-
     static String unknown(String namespace) {
         return "the namespace " + namespace + " is unknown, it has had no key so far (confab get lists the namespaces)";
-    }
-
-    /** Waits for the history from before this command joined, and warns if some of it is missing. */
-    final void awaitHistory(Confab confab) {
-        if (!confab.awaitHistory(program().timeout())) {
-            program().warn("the older history did not arrive in time and may be missing; try a longer --timeout");
-        }
     }
 
     /** Waits for a future of the node, which completes within its deadline, and throws what it failed with. */

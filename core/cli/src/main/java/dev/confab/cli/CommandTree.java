@@ -32,6 +32,8 @@ final class CommandTree {
         commands.put("remove", RemoveCommand::new);
         commands.put("import", ImportCommand::new);
         commands.put("export", ExportCommand::new);
+        commands.put("plan", PlanCommand::new);
+        commands.put("apply", ApplyCommand::new);
         commands.put("history", HistoryCommand::new);
         commands.put("diff", DiffCommand::new);
         commands.put("rollback", RollbackCommand::new);

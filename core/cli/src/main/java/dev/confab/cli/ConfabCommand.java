@@ -1,9 +1,13 @@
 package dev.confab.cli;
 
+import dev.confab.access.Credential;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -16,10 +20,12 @@ import picocli.CommandLine.ScopeType;
         name = "confab",
         synopsisSubcommandLabel = "COMMAND",
         versionProvider = ConfabCommand.Version.class,
-        description = "Reads and changes the configuration of a Confab cluster: joins it, does one thing and leaves.",
+        description =
+                "Reads and changes the configuration of a Confab cluster, through a URL or as a member for a moment.",
         footer = {
             "",
-            "Example:",
+            "Examples:",
+            "  confab --url https://confab.example:7602 --token-file ~/.confab-token get prod/acme/orders",
             "  confab --cluster shop --seeds 10.0.0.5:7600,10.0.0.6:7600 get prod/acme/orders checkout.timeout",
             "",
             "What is not said here comes from the environment (CONFAB_CLUSTER, CONFAB_SEEDS, CONFAB_TLS_KEY, ...),",
@@ -102,8 +108,38 @@ final class ConfabCommand {
         return Connection.of(settings(), timeout());
     }
 
+    /**
+     * Lets the task work with the cluster: through that URL, or else as a member.
+     *
+     * @param isWriting whether a member needs the user's token
+     * @param isDecrypting whether a member's node gets the user's private keys
+     */
+    <T> T use(Optional<String> url, boolean isWriting, boolean isDecrypting, Function<Cluster, T> task) {
+        if (url.isPresent()) {
+            Cluster cluster = new Cluster(new HttpEndpoint(url.get(), settings(), timeout()), this);
+            requireCluster(
+                    cluster.send(ApiRequest.get("head").with("sync", true)).text("cluster"));
+            return task.apply(cluster);
+        }
+        Optional<Credential> credential = isWriting ? TokenSource.find(settings()) : Optional.empty();
+        return (isDecrypting ? decryptingConnection() : connection()).use(node -> {
+            try (MemberEndpoint member = MemberEndpoint.of(node, credential)) {
+                return task.apply(new Cluster(member, this));
+            }
+        });
+    }
+
+    /** A forwarded port easily leads to another cluster than was meant. */
+    private void requireCluster(String found) {
+        if (settings().find("cluster").filter(meant -> !meant.equals(found)).isPresent()) {
+            throw new RefusedException("the URL leads to the cluster " + Escapes.line(found)
+                    + ", but --cluster, CONFAB_CLUSTER or confab.cluster is "
+                    + settings().require("cluster") + "; nothing was done");
+        }
+    }
+
     /** As {@link #connection}, with the user's private keys. A node takes them at its start, so another one first finds their prefixes. */
-    Connection decryptingConnection() {
+    private Connection decryptingConnection() {
         KeyFiles files = keyFiles();
         return files.keys().isEmpty()
                 ? connection()

@@ -1,11 +1,11 @@
 package dev.confab.cli;
 
-import dev.confab.runtime.Connection;
-import dev.confab.runtime.ConnectionEvent;
 import java.util.function.Consumer;
 
-/** Tells the user of a long-running command when it has lost the cluster, and when it has it again. Thread-safe. */
+/** Tells the user of a long-running command when it has lost the cluster, and when it has it again. Not thread-safe. */
 final class ConnectionNotices {
+    /** What stands for the state of a node that the command does not reach. */
+    static final String UNREACHED = "isolated";
 
     private final Consumer<String> user;
     private boolean isLost;
@@ -14,21 +14,15 @@ final class ConnectionNotices {
         this.user = user;
     }
 
-    /** A node that has just joined is degraded until its view is confirmed, which is no loss. */
-    void onEvent(ConnectionEvent event) {
-        if (event.before() != Connection.JOINING) {
-            onConnection(event.now());
-        }
-    }
-
-    synchronized void onConnection(Connection now) {
-        if (isLost && now == Connection.READY) {
+    /** Takes the node's state as the header {@code Confab-Connection} has it. */
+    void onConnection(String now) {
+        if (isLost && now.equals("ready")) {
             isLost = false;
             user.accept("the cluster is back; what changed meanwhile is printed too");
-        } else if (!isLost && (now == Connection.ISOLATED || now == Connection.DEGRADED)) {
+        } else if (!isLost && (now.equals(UNREACHED) || now.equals("degraded"))) {
             isLost = true;
-            String cause = now == Connection.ISOLATED ? "no node answers" : "no leader answers";
-            user.accept("lost the cluster: " + cause + ", so changes may be missing; still trying");
+            user.accept("lost the cluster: " + (now.equals(UNREACHED) ? "no node answers" : "no leader answers")
+                    + ", so changes may be missing; still trying");
         }
     }
 }

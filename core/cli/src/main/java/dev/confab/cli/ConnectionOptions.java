@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.internal.json.Json;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -24,6 +25,20 @@ final class ConnectionOptions {
 
     @Option(names = "--cluster", paramLabel = "NAME", scope = ScopeType.INHERIT, description = "The cluster's name.")
     private @Nullable String cluster;
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            scope = ScopeType.INHERIT,
+            description = "A node's HTTP API. With a token it takes the place of seeds and certificates.")
+    private @Nullable String url;
+
+    @Option(
+            names = "--url-authority",
+            paramLabel = "PEM",
+            scope = ScopeType.INHERIT,
+            description = "The authority of its certificate; by default those that Java trusts.")
+    private @Nullable String urlAuthority;
 
     @Option(
             names = "--seeds",
@@ -83,8 +98,15 @@ final class ConnectionOptions {
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
             description =
-                    "Your token (a JWT), or set CONFAB_TOKEN. Writes then need your grants, not the certificate's.")
+                    "Your token, or set CONFAB_TOKEN. A member's writes then need your grants, not the certificate's.")
     private @Nullable String tokenFile;
+
+    @Option(
+            names = "--token-command",
+            paramLabel = "COMMAND",
+            scope = ScopeType.INHERIT,
+            description = "A shell command that prints your token; it is run again when that expires.")
+    private @Nullable String tokenCommand;
 
     @Option(
             names = "--secret-file",
@@ -134,18 +156,36 @@ final class ConnectionOptions {
     /** All of it, completed by the environment and a file. */
     ConnectionSettings settings(Map<String, String> environment) {
         Map<String, Object> said = Json.object(
-                "cluster", cluster,
-                "seeds", seeds,
-                "discovery", discovery,
-                "listen", listen,
-                "advertise", advertise,
-                "tls.certificate", tlsCertificate,
-                "tls.key", tlsKey,
-                "tls.authority", tlsAuthority,
-                "tls.voters", tlsVoters,
-                "token-file", tokenFile,
-                "secret-file", secretFile,
-                "insecure", isInsecure ? true : null);
+                "cluster",
+                cluster,
+                "url",
+                url,
+                "url-authority",
+                urlAuthority,
+                "token-command",
+                tokenCommand,
+                "seeds",
+                seeds,
+                "discovery",
+                discovery,
+                "listen",
+                listen,
+                "advertise",
+                advertise,
+                "tls.certificate",
+                tlsCertificate,
+                "tls.key",
+                tlsKey,
+                "tls.authority",
+                tlsAuthority,
+                "tls.voters",
+                tlsVoters,
+                "token-file",
+                tokenFile,
+                "secret-file",
+                secretFile,
+                "insecure",
+                isInsecure ? true : null);
         return ConnectionSettings.of(said, environment, config);
     }
 

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,11 +54,42 @@ record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, 
 
     /** For a setting that an empty shell variable must not turn off. */
     Optional<String> findEvenIfBlank(String name) {
-        String variable = "CONFAB_" + name.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
+
         return findSaid(name)
-                .or(() -> Optional.ofNullable(environment.get(variable)))
+                .or(() -> Optional.ofNullable(environment.get(variable(name))))
                 .or(() -> Optional.ofNullable(file.get(PREFIX + name)))
                 .or(() -> list(PREFIX + name + "["));
+    }
+
+    /** Returns those of the names that the first source with any of them has: the command line, the environment, or the file. */
+    List<String> firstGiven(String... names) {
+        return Stream.<Predicate<String>>of(
+                        said::containsKey,
+                        name -> environment.containsKey(variable(name)),
+                        name -> file.containsKey(PREFIX + name)
+                                || list(PREFIX + name + "[").isPresent())
+                .map(source -> Stream.of(names).filter(source).toList())
+                .filter(given -> !given.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /**
+     * The URL of the HTTP API; absent if there is none, or seeds or a discovery come from an earlier source.
+     *
+     * @throws IllegalArgumentException if the command line has both, or an empty URL
+     */
+    Optional<String> url() {
+        List<String> given = firstGiven("url", "seeds", "discovery");
+        if (findSaid("url").filter(url -> given.size() > 1 || url.isBlank()).isPresent()) {
+            throw new IllegalArgumentException(
+                    "--url must not be empty, and takes the place of --seeds and --discovery");
+        }
+        return given.contains("url") ? find("url") : Optional.empty();
+    }
+
+    private static String variable(String name) {
+        return "CONFAB_" + name.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
     }
 
     /** The elements of a list with commas; empty if it is not set. */
@@ -85,7 +118,7 @@ record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, 
         }
         if (find("seeds").isEmpty()) {
             throw new IllegalArgumentException("it is not said where the cluster is: give --seeds HOST:PORT,"
-                    + " CONFAB_SEEDS, or confab.seeds in ~/.confab.properties; or --discovery NAME:PORT");
+                    + " CONFAB_SEEDS, or confab.seeds in ~/.confab.properties; or --discovery NAME:PORT; or --url URL");
         }
         return findAll("seeds");
     }

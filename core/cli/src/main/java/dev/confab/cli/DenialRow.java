@@ -3,6 +3,7 @@ package dev.confab.cli;
 import dev.confab.Access;
 import dev.confab.access.Denial;
 import dev.confab.access.Permission;
+import dev.confab.internal.json.Json;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,7 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
-import dev.confab.ConfigMap;
 import dev.confab.history.Comparison;
-import dev.confab.history.PastView;
+import dev.confab.internal.json.Json;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,34 +33,33 @@ final class DiffCommand extends ClusterCommand {
     private @Nullable String other;
 
     @Override
-    Report run(Confab confab) {
+    Report run(Cluster cluster) {
         if ((from == null) == (other == null)) {
             throw new IllegalArgumentException("a moment to compare with must be given, or --with another namespace");
         }
-        Comparison difference = other != null
-                ? confab.diff(namespace, other)
-                : pastDifference(confab, new PastMoment(String.valueOf(from)));
+        if (from != null) {
+            cluster.awaitHistory();
+        }
+        ApiRequest request = ApiRequest.in("GET", "differences", namespace)
+                .withText("with", other)
+                .withText("from", from == null ? null : PastMoment.fixed(from))
+                .withText("to", to == null ? null : PastMoment.fixed(to));
+        Diff diff = Diff.of(cluster.send(request)).without(this::isOnlyResealed);
         Report report = Report.done(
-                Differences.text(List.of(difference)),
+                Diff.text(List.of(diff)),
                 Json.object(
                         "from",
-                        difference.from(),
+                        diff.comparison().from(),
                         "to",
-                        difference.to(),
+                        diff.comparison().to(),
                         "changes",
-                        Differences.json(List.of(difference))));
-        return report.with(RolloutNotices.of(confab, other == null ? List.of(namespace) : List.of(namespace, other)));
+                        Diff.json(List.of(diff))));
+        return report.with(RolloutNotices.of(cluster, other == null ? List.of(namespace) : List.of(namespace, other)));
     }
 
-    private Comparison pastDifference(Confab confab, PastMoment moment) {
-        awaitHistory(confab);
-        ConfigMap map = confab.map(namespace);
-        PastView before = at(map, moment);
-        PastView after = to == null ? map.at(confab.head().revision()) : at(map, new PastMoment(to));
-        return Comparison.of(before, after);
-    }
-
-    private static PastView at(ConfigMap map, PastMoment moment) {
-        return moment.choose(map::at, map::at, map::at);
+    private boolean isOnlyResealed(String key, Comparison.Values values) {
+        KeyFiles keys = program().keyFiles();
+        return keys.open(namespace, key, values.before())
+                .equals(keys.open(other == null ? namespace : other, key, values.after()));
     }
 }

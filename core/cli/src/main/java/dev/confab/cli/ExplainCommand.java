@@ -1,20 +1,16 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
-import dev.confab.Explanation;
-import dev.confab.Explanation.Held;
-import dev.confab.LayeredMap;
-import dev.confab.history.HistoryRange;
-import dev.confab.history.PastCommit;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -34,98 +30,116 @@ final class ExplainCommand extends ClusterCommand {
     @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "This key only, with who wrote it.")
     private @Nullable String key;
 
+    @Option(
+            names = "--without",
+            paramLabel = "LAYER",
+            description = "Leave out a lower layer, such as one that you may not read; may be repeated.")
+    private List<String> leftOut = List.of();
+
     @Override
-    Report run(Confab confab) {
-        LayeredMap layers =
-                namespace.equals(LayeredMap.GLOBAL) ? confab.layered() : confab.layered(namespace.split("/", -1));
-        Report report = key == null ? all(confab, layers) : one(confab, layers, key);
-        return report.with("", Json.object("namespace", namespace, "layers", layers.namespaces()))
-                .with(RolloutNotices.of(confab, layers.namespaces()));
+    Report run(Cluster cluster) {
+        ApiRequest request = ApiRequest.in("GET", "origins", namespace);
+        for (String layer : leftOut) {
+            request = request.withText("without", layer);
+        }
+        JsonObject origins = cluster.send(request);
+        Report report = key == null ? all(origins) : one(cluster, origins, key);
+        return report.with("", origins.select("namespace", "layers"))
+                .with(RolloutNotices.of(cluster, origins.texts("layers")));
     }
 
-    private static Report all(Confab confab, LayeredMap layers) {
+    private Report all(JsonObject origins) {
         Table table = new Table("KEY", "VALUE", "FROM", "OVERRIDES");
         List<Map<String, Object>> values = new ArrayList<>();
-        for (String name : layers.toMap().keySet()) {
-            Explanation explanation = layers.explain(name);
-            explanation.effective().ifPresent(held -> {
-                List<String> overridden = explanation.layers().stream()
-                        .map(Held::layer)
-                        .filter(layer -> !layer.equals(held.layer()))
+        origins.objectsByName("keys").forEach((name, origin) -> {
+            if (origin.has("from") && !origin.has("spelled")) {
+                Map<Boolean, List<JsonObject>> byUse = origin.objects("held").stream()
+                        .collect(Collectors.partitioningBy(held -> isUsed(origin, held)));
+                JsonObject used = byUse.getOrDefault(true, List.of()).get(0);
+                List<String> overridden = byUse.getOrDefault(false, List.of()).stream()
+                        .map(held -> held.text("layer"))
                         .toList();
-                Secrets secrets = Secrets.of(confab, held.layer());
-                table.row(name, secrets.shown(name, held.value()), held.layer(), String.join(", ", overridden));
-                Map<String, Object> json = json(name, held, secrets);
+                table.row(
+                        name,
+                        secrets(origins, used).shown(name, value(name, used)),
+                        used.text("layer"),
+                        String.join(", ", overridden));
+                Map<String, Object> json = json(origins, name, used);
                 json.put("overrides", overridden);
                 values.add(json);
-            });
-        }
+            }
+        });
         return Report.done(table.toString(), Json.object("values", values));
     }
 
-    private Report one(Confab confab, LayeredMap layers, String name) {
-        List<String> spellings = otherSpellings(confab, layers, name);
+    private Report one(Cluster cluster, JsonObject origins, String name) {
+        Map<String, JsonObject> keys = origins.objectsByName("keys");
+        String folded = KeySpelling.folded(name);
+        List<String> spellings = keys.keySet().stream()
+                .filter(other ->
+                        !other.equals(name) && KeySpelling.folded(other).equals(folded))
+                .toList();
         if (!spellings.isEmpty()) {
             program().warn("settings and Spring also read " + String.join(", ", spellings) + " as " + name);
         }
-        Explanation explanation = layers.explain(name);
-        if (explanation.layers().isEmpty()) {
+        JsonObject origin = keys.get(name);
+        if (origin == null) {
             throw new RefusedException(
-                    Escapes.line("none of " + String.join(", ", layers.namespaces()) + " has the key " + name));
+                    Escapes.line("none of " + String.join(", ", origins.texts("layers")) + " has the key " + name));
         }
-        awaitHistory(confab);
+        cluster.awaitHistory();
         Table table = new Table("LAYER", "VALUE", "USED", "REVISION", "TIME", "AUTHOR", "REASON");
         List<Map<String, Object>> values = new ArrayList<>();
-        for (Held held : explanation.layers()) {
-            boolean isUsed = explanation.effective().map(Held::layer).equals(Optional.of(held.layer()));
-            Optional<PastCommit> commit = commit(confab, name, held);
-            Secrets secrets = Secrets.of(confab, held.layer());
+        for (JsonObject held : origin.objects("held")) {
+            Optional<JsonObject> commit = commit(cluster, name, held);
             table.row(
-                    held.layer(),
-                    secrets.shown(name, held.value()),
-                    isUsed ? "yes" : "no",
-                    held.revision(),
-                    commit.map(past ->
-                                    past.time().truncatedTo(ChronoUnit.SECONDS).toString())
-                            .orElse("?"),
-                    commit.map(PastCommit::author).orElse("?"),
-                    commit.map(PastCommit::reason).orElse(""));
-            Map<String, Object> json = json(name, held, secrets);
-            json.putAll(Json.object(
-                    "used", isUsed,
-                    "time", commit.map(PastCommit::time),
-                    "author", commit.map(PastCommit::author),
-                    "reason", commit.map(PastCommit::reason)));
+                    held.text("layer"),
+                    secrets(origins, held).shown(name, value(name, held)),
+                    isUsed(origin, held) ? "yes" : "no",
+                    held.number("revision"),
+                    commit.map(HistoryCommand::second).orElse("?"),
+                    commit.map(past -> past.text("author")).orElse("?"),
+                    commit.map(past -> past.text("reason")).orElse(""));
+            Map<String, Object> json = json(origins, name, held);
+            json.put("used", isUsed(origin, held));
+            commit.ifPresent(past -> json.putAll(past.select("time", "author", "reason")));
             values.add(json);
         }
-        String note = explanation.effective().isPresent()
+        String note = origin.has("from")
                 ? ""
                 : "none is used: a list comes whole from the highest layer that has any of its elements\n";
         return Report.done(table.toString(), Json.object("key", name, "values", values))
                 .with(note, Json.object("otherSpellings", spellings));
     }
 
-    private static List<String> otherSpellings(Confab confab, LayeredMap layers, String name) {
-        String folded = KeySpelling.folded(name);
-        TreeSet<String> others = new TreeSet<>();
-        layers.namespaces().stream()
-                .flatMap(layer -> confab.map(layer).toMap().keySet().stream())
-                .filter(other ->
-                        !other.equals(name) && KeySpelling.folded(other).equals(folded))
-                .forEach(others::add);
-        return List.copyOf(others);
-    }
-
     /** Absent if the history no longer has it. */
-    private static Optional<PastCommit> commit(Confab confab, String name, Held held) {
-        return confab.map(held.layer()).history(name, HistoryRange.last(1)).commits().stream()
-                .filter(commit -> commit.revision() == held.revision())
+    private static Optional<JsonObject> commit(Cluster cluster, String name, JsonObject held) {
+        return cluster
+                .send(ApiRequest.in("GET", "history", held.text("layer"))
+                        .with("key", name)
+                        .with("last", 1))
+                .objects("commits")
+                .stream()
+                .filter(commit -> commit.number("revision") == held.number("revision"))
                 .findFirst();
     }
 
-    private static Map<String, Object> json(String name, Held held, Secrets secrets) {
-        Map<String, Object> json = Json.object("key", name, "layer", held.layer(), "revision", held.revision());
-        json.putAll(secrets.value(name, held.value()));
+    private static boolean isUsed(JsonObject origin, JsonObject held) {
+        return origin.findText("from").equals(held.findText("layer"));
+    }
+
+    private static Secrets secrets(JsonObject origins, JsonObject held) {
+        return Secrets.of(origins.texts("sealedLayers").contains(held.text("layer")));
+    }
+
+    private String value(String name, JsonObject held) {
+        return program().keyFiles().open(held.text("layer"), name, held.text("value"));
+    }
+
+    private Map<String, Object> json(JsonObject origins, String name, JsonObject held) {
+        Map<String, Object> json =
+                Json.object("key", name, "layer", held.text("layer"), "revision", held.number("revision"));
+        json.putAll(secrets(origins, held).value(name, value(name, held)));
         return json;
     }
 }

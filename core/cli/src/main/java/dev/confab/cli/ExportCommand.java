@@ -1,22 +1,32 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
-import dev.confab.ConfigMap;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.confab.format.ConfigFile;
 import dev.confab.format.ConfigFormat;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Writes a namespace as a file that import reads, secrets in the clear unless they are sealed.",
-        footer = {"", "Example:", "  confab export prod/acme/orders orders.yml"})
+        description = "Writes a namespace for import, or all for plan; secrets in the clear unless they are sealed.",
+        footer = {
+            "",
+            "Examples:",
+            "  confab export prod/acme/orders orders.yml",
+            "  confab export --all config/ --in prod"
+        })
 final class ExportCommand extends ClusterCommand {
 
-    @Parameters(index = "0", paramLabel = "NAMESPACE")
-    private String namespace = "";
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE")
+    private @Nullable String namespace;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "Standard output by default.")
     private @Nullable Path file;
@@ -24,8 +34,17 @@ final class ExportCommand extends ClusterCommand {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "For standard output: ${COMPLETION-CANDIDATES}; PROPERTIES by default.")
-    private ConfigFormat format = ConfigFormat.PROPERTIES;
+            description = "${COMPLETION-CANDIDATES}; by default PROPERTIES for standard output, and YAML with --all.")
+    private @Nullable ConfigFormat format;
+
+    @Option(
+            names = "--all",
+            paramLabel = "DIRECTORY",
+            description = "Write a file for each namespace and each schema into a directory that has none.")
+    private @Nullable Path directory;
+
+    @Option(names = "--in", paramLabel = "PATH", description = "With --all: only this namespace and those below it.")
+    private @Nullable String path;
 
     /** None, because an unknown namespace is an error here. */
     @Override
@@ -39,18 +58,30 @@ final class ExportCommand extends ClusterCommand {
     }
 
     @Override
-    Report run(Confab confab) {
-        if (!isKnown(confab, namespace)) {
-            throw new RefusedException(unknown(namespace) + "; nothing was exported");
+    void prepare() {
+        if ((namespace == null) == (directory == null) || (path != null && directory == null)) {
+            throw new IllegalArgumentException(
+                    "give a NAMESPACE, or --all DIRECTORY and perhaps --in PATH; see confab export --help");
         }
-        ConfigMap map = confab.map(namespace);
-        if (map.size() == 0) {
-            program().warn("all keys of " + namespace + " were removed, so the export is empty");
+    }
+
+    @Override
+    Report run(Cluster cluster) {
+        if (directory != null) {
+            return new DirectoryExport(program(), directory, Objects.requireNonNullElse(format, ConfigFormat.YAML))
+                    .write(cluster, path);
         }
-        if (map.isSealed() && !map.toMap().values().stream().allMatch(Secrets.ALL::isSealed)) {
+        String name = String.valueOf(namespace);
+        JsonObject found = cluster.find(ApiRequest.in("GET", "namespaces", name))
+                .orElseThrow(() -> new RefusedException(unknown(name) + "; nothing was exported"));
+        Map<String, String> values = found.textsByName("values");
+        if (values.isEmpty()) {
+            program().warn("all keys of " + name + " were removed, so the export is empty");
+        }
+        if (found.is("sealed") && !values.values().stream().allMatch(Secrets.ALL::isSealed)) {
             program().warn("the export has values that are still plaintext; confab sealing reseal encrypts them");
         }
-        program().print(export(map).with(RolloutNotices.of(confab, List.of(namespace))));
+        program().print(export(name, values).with(RolloutNotices.of(cluster, List.of(name))));
         Console console = program().console();
         if (file == null && console.out().checkError()) { // a closed pipe too: a part of an export is no export
             throw new RefusedException("the export is missing or cut off: " + console.outputFailure());
@@ -58,14 +89,15 @@ final class ExportCommand extends ClusterCommand {
         return Report.NOTHING;
     }
 
-    private Report export(ConfigMap map) {
+    private Report export(String name, Map<String, String> values) {
         if (file == null) {
-            return Report.done(map.export(format), Json.object("namespace", namespace, "values", map.toMap()));
+            return Report.done(
+                    Objects.requireNonNullElse(format, ConfigFormat.PROPERTIES).render(values),
+                    Json.object("namespace", name, "values", values));
         }
-        map.exportFile(file);
-        int keys = map.size();
+        ConfigFile.replace(file, ConfigFormat.of(file).render(values).getBytes(UTF_8));
         return Report.done(
-                keys + " keys are in " + file + "\n",
-                Json.object("namespace", namespace, "file", file.toString(), "keys", keys));
+                values.size() + " keys are in " + file + "\n",
+                Json.object("namespace", name, "file", file.toString(), "keys", values.size()));
     }
 }

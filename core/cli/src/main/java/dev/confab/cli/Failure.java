@@ -1,18 +1,16 @@
 package dev.confab.cli;
 
-import dev.confab.access.PermissionDeniedException;
 import dev.confab.access.Right;
-import dev.confab.history.HistoryGoneException;
+import dev.confab.internal.api.Problem;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
-import dev.confab.model.IndeterminateWriteException;
+import dev.confab.internal.text.Passwords;
 import dev.confab.model.InvalidValueException;
-import dev.confab.model.NoQuorumException;
-import dev.confab.model.RulesUpgradeRequiredException;
 import dev.confab.schema.Violation;
-import dev.confab.sealing.SealedException;
 import java.nio.file.InvalidPathException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** What a command says of an exception, and the exit code that goes with it. */
@@ -29,44 +27,70 @@ final class Failure {
     private Failure() {}
 
     static int exitCode(Throwable failure) {
-        if (failure instanceof NoQuorumException
-                || failure instanceof IndeterminateWriteException
-                || failure instanceof NotJoinedException) {
-            return ExitCode.NO_QUORUM;
-        }
-        return failure instanceof IllegalArgumentException ? ExitCode.WRONG_CALL : ExitCode.REFUSED;
+        return switch (Problem.of(failure).type()) {
+            case NO_QUORUM, OUTCOME_UNKNOWN, UNAVAILABLE -> ExitCode.NO_QUORUM;
+            case BAD_REQUEST -> ExitCode.WRONG_CALL;
+            default -> failure instanceof NotJoinedException ? ExitCode.NO_QUORUM : ExitCode.REFUSED;
+        };
     }
 
     /** As {@link #message}, without the passwords of refused values. */
     static String text(Throwable failure) {
-        if (failure instanceof InvalidValueException invalid) {
-            List<Violation> shown =
-                    invalid.violations().stream().map(Differences::shown).toList();
-            return message(new InvalidValueException(shown, invalid.count()));
-        }
-        return message(failure);
+        Problem problem = Problem.of(failure);
+        return problem.type() == Problem.Type.INVALID_VALUE ? invalid(problem, Failure::shown) : message(failure);
     }
 
     /** Where the library's message tells a programmer what to call, this tells a user what to type. */
     static String message(Throwable failure) {
-        if (failure instanceof HistoryGoneException gone) {
-            return "the history begins at revision " + gone.oldestReadable() + ", nothing before it can be read";
-        } else if (failure instanceof RulesUpgradeRequiredException) {
-            return "the cluster decides by the rules of an older release: run upgrade-rules once every node has this one";
-        } else if (failure instanceof PermissionDeniedException denied) {
-            return denial(denied);
-        } else if (failure instanceof SealedException) {
-            return withCommands(String.valueOf(failure.getMessage()));
-        } else if (failure instanceof InvalidValueException invalid) {
-            List<Violation> violations =
-                    invalid.violations().stream().map(Failure::withCommands).toList();
-            return String.valueOf(new InvalidValueException(violations, invalid.count()).getMessage());
-        } else if (failure instanceof InvalidPathException path) {
+        if (failure instanceof InvalidPathException path) {
             return "Java cannot open " + path.getInput() + " (" + path.getReason()
                     + "); if it is not ASCII, set LC_ALL=C.UTF-8";
         }
-        String message = failure.getMessage();
-        return message == null ? failure.toString() : message;
+        Problem problem = Problem.of(failure);
+        return switch (problem.type()) {
+            case HISTORY_GONE ->
+                "the history begins at revision " + problem.members().number("oldestReadable")
+                        + ", nothing before it can be read";
+            case RULES_UPGRADE_REQUIRED ->
+                "the cluster decides by the rules of an older release: run upgrade-rules once every node has this one";
+            case DENIED -> "denied: " + denial(problem);
+            case SEALED -> withCommands(problem.detail());
+            case INVALID_VALUE -> invalid(problem, Failure::withCommands);
+            default -> problem.detail();
+        };
+    }
+
+    static List<Violation> violations(JsonObject answer, String member) {
+        return answer.objects(member).stream()
+                .map(each -> new Violation(
+                        each.text("namespace"),
+                        each.text("key"),
+                        each.text("rule"),
+                        each.text("expected"),
+                        each.text("found")))
+                .toList();
+    }
+
+    /** The violation as text output shows it: the schema itself hides fewer secrets. */
+    static Violation shown(Violation violation) {
+        if (hasExplanation(violation)) {
+            return withCommands(violation);
+        }
+        String came = violation.came();
+        boolean isWord = came.equals("missing") || came.equals("(hidden)");
+        return new Violation(
+                violation.namespace(),
+                violation.key(),
+                violation.rule(),
+                violation.expected(),
+                isWord ? came : Passwords.shown(violation.key(), came));
+    }
+
+    private static String invalid(Problem problem, UnaryOperator<Violation> reword) {
+        JsonObject members = problem.members();
+        return String.valueOf(new InvalidValueException(
+                        violations(members, "violations").stream().map(reword).toList(), members.number("count"))
+                .getMessage());
     }
 
     /** Returns the text without tokens and private keys, for an error that quotes an argument which the user may have mixed up. */
@@ -79,7 +103,7 @@ final class Failure {
         return problem.replace("Tls.voters(...)", "--tls-voters").replace("voters(...)", "--tls-voters");
     }
 
-    static boolean hasExplanation(Violation violation) {
+    private static boolean hasExplanation(Violation violation) {
         return EXPLAINED.contains(violation.expected());
     }
 
@@ -104,11 +128,19 @@ final class Failure {
                 .replace("unchecked with force()", "unchecked with --force");
     }
 
-    private static String denial(PermissionDeniedException denied) {
-        String who = denied.principal().isEmpty() ? "a node without TLS" : Escapes.line(denied.principal());
-        return "denied: " + who + " needs " + GrantTexts.right(denied.right(), denied.namespace())
-                + (denied.right() == Right.ADMIN ? ", or a voter's certificate without a token" : "")
-                + GrantTexts.command(denied.principal(), denied.namespace(), denied.right())
+    /** The rights of a token file are no grants. */
+    private static String denial(Problem problem) {
+        JsonObject denied = problem.members();
+        String principal = denied.findText("principal").orElse("token:");
+        if (principal.startsWith("token:")) {
+            return Escapes.line(problem.detail());
+        }
+        String namespace = denied.text("namespace");
+        Right right = Right.valueOf(denied.text("right"));
+        return (principal.isEmpty() ? "a node without TLS" : Escapes.line(principal)) + " needs "
+                + GrantTexts.right(right, namespace)
+                + (right == Right.ADMIN ? ", or a voter's certificate without a token" : "")
+                + GrantTexts.command(principal, namespace, right)
                         .map(command -> "; an administrator can give it with: " + command)
                         .orElse(", which no grant can give");
     }

@@ -1,6 +1,6 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
+import dev.confab.internal.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,14 +32,15 @@ final class FindCommand extends ClusterCommand {
     private int unsearched;
 
     @Override
-    Report run(Confab confab) {
-        List<String> namespaces =
-                confab.namespaces().stream().filter(this::isSearched).toList();
+    Report run(Cluster cluster) {
         Table table = new Table("NAMESPACE", "KEY", "VALUE");
+        List<String> namespaces = new ArrayList<>();
         List<Map<String, Object>> found = new ArrayList<>();
-        for (String namespace : namespaces) {
-            Secrets secrets = Secrets.of(confab, namespace);
-            confab.map(namespace).toMap().forEach((key, value) -> {
+        cluster.forEachNamespace(path, (namespace, contents) -> {
+            Secrets secrets = Secrets.of(contents.isSealed());
+            namespaces.add(namespace);
+            contents.values().forEach((key, stored) -> {
+                String value = contents.isSealed() ? program().keyFiles().open(namespace, key, stored) : stored;
                 boolean isSealed = secrets.isSealed(value);
                 unsearched += isSealed ? 1 : 0;
                 if ((isSearchingKeys() && isInKey(key)) || (isSearchingValues() && !isSealed && isIn(value))) {
@@ -49,7 +50,7 @@ final class FindCommand extends ClusterCommand {
                     found.add(json);
                 }
             });
-        }
+        });
         if (unsearched > 0 && isSearchingValues()) {
             program().warn(unsearched + " sealed values were not searched; that needs --key-file");
         }
@@ -60,10 +61,6 @@ final class FindCommand extends ClusterCommand {
         return found.isEmpty()
                 ? new Report(ExitCode.REFUSED, "", "nothing found\n", json)
                 : Report.done(table.toString(), json);
-    }
-
-    private boolean isSearched(String namespace) {
-        return path == null || (namespace + "/").startsWith(path.endsWith("/") ? path : path + "/");
     }
 
     private boolean isSearchingKeys() {

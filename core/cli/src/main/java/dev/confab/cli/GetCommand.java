@@ -1,17 +1,13 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
-import dev.confab.ConfigMap;
-import dev.confab.history.Comparison;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
-import dev.confab.model.VersionedValue;
-import dev.confab.rollout.RolloutStatus;
 import dev.confab.sealing.PublicSealKey;
 import dev.confab.sealing.SealKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -29,48 +25,53 @@ final class GetCommand extends ClusterCommand {
     private @Nullable String key;
 
     @Override
-    Report run(Confab confab) {
-        if (namespace == null) {
-            return namespaces(confab);
+    Report run(Cluster cluster) {
+        String name = namespace;
+        if (name == null) {
+            return namespaces(cluster);
         }
-        ConfigMap map = confab.map(namespace);
-        confab.rollouts().stream()
+        RolloutCommand.open(cluster).stream()
                 .filter(this::hasCandidate)
                 .forEach(rollout -> program()
-                        .complain("some may have another value: " + Escapes.line(rollout.toString())
-                                + "; see confab rollout show " + rollout.id()));
-        return key == null ? keys(map, Secrets.of(confab, namespace)) : value(map, key);
+                        .complain("some may have another value: " + Escapes.line(rollout.text("summary"))
+                                + "; see confab rollout show " + rollout.text("id")));
+        return key == null ? keys(cluster, name) : value(cluster, name, key);
     }
 
-    private boolean hasCandidate(RolloutStatus rollout) {
-        Comparison changes = rollout.changes().get(namespace);
-        return changes != null && (key == null || changes.keys().contains(key));
+    private boolean hasCandidate(JsonObject rollout) {
+        return Diff.all(rollout).stream()
+                .anyMatch(diff -> diff.namespace().equals(namespace)
+                        && (key == null || diff.comparison().keys().contains(key)));
     }
 
-    private static Report namespaces(Confab confab) {
+    private static Report namespaces(Cluster cluster) {
         Table table = new Table("NAMESPACE", "KEYS");
-        List<Map<String, Object>> all = confab.namespaces().stream()
-                .map(name -> {
-                    int size = confab.map(name).size();
-                    if (size > 0) {
-                        table.row(name, size);
-                    }
-                    return Json.object("namespace", name, "keys", size);
-                })
-                .toList();
-        return Report.done(table.toString(), Json.object("namespaces", all));
+        List<JsonObject> all = cluster.send(ApiRequest.get("namespaces")).objects("namespaces");
+        all.stream()
+                .filter(each -> each.number("keys") > 0)
+                .forEach(each -> table.row(each.text("namespace"), each.number("keys")));
+        return Report.done(
+                table.toString(),
+                Json.object(
+                        "namespaces",
+                        all.stream()
+                                .map(each -> each.select("namespace", "keys"))
+                                .toList()));
     }
 
-    private static Report keys(ConfigMap map, Secrets secrets) {
+    private Report keys(Cluster cluster, String name) {
         Table table = new Table("KEY", "VALUE");
-        Map<String, String> values = new TreeMap<>(map.toMap());
-        values.forEach((key, value) -> table.row(key, secrets.shown(key, value)));
+        Map<String, String> values = cluster.values(name);
+        Secrets secrets = Secrets.of(cluster.sealKey(name).isPresent());
+        values.forEach((key, stored) -> table.row(
+                key,
+                secrets.shown(key, secrets == Secrets.ALL ? program().keyFiles().open(name, key, stored) : stored)));
         values.replaceAll(secrets::inJson);
         return Report.done(
                 table.toString(),
                 Json.object(
                         "namespace",
-                        map.name(),
+                        name,
                         "values",
                         values,
                         "hidden",
@@ -79,17 +80,22 @@ final class GetCommand extends ClusterCommand {
                         secrets == Secrets.ALL ? true : null));
     }
 
-    private Report value(ConfigMap map, String key) {
-        VersionedValue found =
-                map.versioned(key).orElseThrow(() -> new RefusedException(map.name() + " has no key " + key));
-        Map<String, Object> json = json(map, key, found);
-        Optional<String> keyId = map.isSealed() ? PublicSealKey.idOf(found.value()) : Optional.empty();
+    private Report value(Cluster cluster, String name, String key) {
+        JsonObject found = Optional.of(key)
+                .filter(given -> !given.isEmpty())
+                .flatMap(given -> cluster.find(ApiRequest.in("GET", "keys", name, given)))
+                .orElseThrow(() -> new RefusedException(name + " has no key " + key));
+        String value =
+                found.is("sealed") ? program().keyFiles().open(name, key, found.text("value")) : found.text("value");
+        Map<String, Object> json = found.select("namespace", "key", "value", "version", "revision");
+        Optional<String> keyId = found.is("sealed") ? PublicSealKey.idOf(value) : Optional.empty();
         if (keyId.isEmpty()) {
-            return Report.done(found.value() + "\n", json);
+            json.put("value", value);
+            return Report.done(value + "\n", json);
         }
         json.remove("value"); // a script must find nothing that it could take for the value
         json.putAll(Json.object("sealed", true, "keyId", keyId));
-        program().complain(Escapes.line(key + " of " + map.name() + " is sealed " + obstacle(keyId.get())));
+        program().complain(Escapes.line(key + " of " + name + " is sealed " + obstacle(keyId.get())));
         return new Report(ExitCode.REFUSED, "", "", json);
     }
 
@@ -101,14 +107,5 @@ final class GetCommand extends ClusterCommand {
         }
         String others = given.isEmpty() ? "" : ", and this command has only " + String.join(", ", given);
         return "to the key " + keyId + others + "; give it with --key-file";
-    }
-
-    private static Map<String, Object> json(ConfigMap map, String key, VersionedValue found) {
-        return Json.object(
-                "namespace", map.name(),
-                "key", key,
-                "value", found.value(),
-                "version", found.version(),
-                "revision", found.revision());
     }
 }

@@ -3,6 +3,7 @@ package dev.confab.cli;
 import dev.confab.access.AccessMode;
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.util.List;
 import java.util.Locale;

@@ -1,13 +1,8 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
-import dev.confab.ConfigMap;
 import dev.confab.access.AccessMode;
-import dev.confab.history.AuditChange;
-import dev.confab.history.AuditEntry;
-import dev.confab.history.HistoryPage;
-import dev.confab.history.HistoryRange;
-import dev.confab.history.PastCommit;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -48,99 +43,97 @@ final class HistoryCommand extends ClusterCommand {
     private final Table table = new Table("REVISION", "TIME", "AUTHOR", "REASON", "CHANGE");
 
     @Override
-    Report run(Confab confab) {
-        awaitHistory(confab);
-        HistoryRange range = HistoryRange.last(last);
-        List<Map<String, Object>> commits = namespace == null
-                ? confab.audit(range).entries().stream().map(this::entry).toList()
-                : commits(page(confab.map(namespace), range), Secrets.of(confab, namespace));
+    Report run(Cluster cluster) {
+        cluster.awaitHistory();
+        String name = namespace;
+        JsonObject page = cluster.send((name == null
+                        ? ApiRequest.get("history")
+                        : ApiRequest.in("GET", "history", name).withText("key", key))
+                .with("last", last));
+        List<Map<String, Object>> commits = page.objects("commits").stream()
+                .map(commit -> name == null ? entry(commit) : commit(name, commit, Secrets.of(page.is("sealed"))))
+                .toList();
         return Report.done(table.toString(), Json.object("commits", commits));
     }
 
-    private HistoryPage page(ConfigMap map, HistoryRange range) {
-        return key == null ? map.history(range) : map.history(key, range);
+    /** The time of a commit in whole seconds. */
+    static String second(JsonObject commit) {
+        return Instant.parse(commit.text("time"))
+                .truncatedTo(ChronoUnit.SECONDS)
+                .toString();
     }
 
-    private List<Map<String, Object>> commits(HistoryPage page, Secrets secrets) {
-        return page.commits().stream().map(commit -> commit(commit, secrets)).toList();
-    }
-
-    private Map<String, Object> commit(PastCommit commit, Secrets secrets) {
+    private Map<String, Object> commit(String name, JsonObject commit, Secrets secrets) {
         List<String> sentences = new ArrayList<>();
         List<Map<String, Object>> changes = new ArrayList<>();
-        commit.changes().forEach(step -> {
-            sentences.add(secrets.sentence(step.key(), step.oldValue(), step.newValue()));
-            changes.add(secrets.change(step.key(), step.oldValue(), step.newValue()));
-        });
-        String undone = commit.rolledBackBy().isPresent()
-                ? " (undone by " + commit.rolledBackBy().getAsLong() + ")"
-                : "";
-        rows(commit.revision(), commit.time(), commit.author(), commit.reason() + undone, sentences);
-        return Json.object(
-                "revision", commit.revision(),
-                "time", commit.time(),
-                "author", commit.author(),
-                "node", commit.node(),
-                "reason", commit.reason(),
-                "rolledBackBy",
-                        commit.rolledBackBy().isPresent()
-                                ? commit.rolledBackBy().getAsLong()
-                                : null,
-                "changes", changes);
+        for (JsonObject change : commit.objects("changes")) {
+            KeyStep step = KeyStep.of(change).opened(name, secrets, program());
+            sentences.add(secrets.sentence(step.key(), step.before(), step.after()));
+            changes.add(secrets.change(step.key(), step.before(), step.after()));
+        }
+        rows(
+                commit,
+                commit.findText("rolledBackBy")
+                        .map(revision -> " (undone by " + revision + ")")
+                        .orElse(""),
+                sentences);
+        Map<String, Object> json = commit.select("revision", "time", "author", "node", "reason", "rolledBackBy");
+        json.put("changes", changes);
+        return json;
     }
 
-    private Map<String, Object> entry(AuditEntry entry) {
+    private Map<String, Object> entry(JsonObject entry) {
         List<String> sentences = new ArrayList<>();
         List<Map<String, Object>> changes = new ArrayList<>();
-        entry.changes().forEach(change -> {
-            sentences.add(sentence(change));
-            Map<String, Object> json = Json.object("what", change.what(), "namespace", change.namespace());
+        for (JsonObject change : entry.objects("changes")) {
+            KeyStep step = KeyStep.of(change);
+            sentences.add(sentence(change.text("what"), change.text("namespace"), step));
+            Map<String, Object> json = change.select("what", "namespace");
             json.putAll(
-                    change.what().equals(GRANT) || hasOnlyPlaceholders(change)
-                            ? Json.object("key", change.key(), "before", change.before(), "after", change.after())
-                            : Secrets.GUESSED.change(change.key(), change.before(), change.after()));
+                    change.text("what").equals(GRANT) || hasOnlyPlaceholders(step)
+                            ? change.select("key", "before", "after")
+                            : Secrets.GUESSED.change(step.key(), step.before(), step.after()));
             changes.add(json);
-        });
-        rows(entry.revision(), entry.time(), entry.author(), entry.reason(), sentences);
-        return Json.object(
-                "revision", entry.revision(),
-                "time", entry.time(),
-                "author", entry.author(),
-                "node", entry.node(),
-                "reason", entry.reason(),
-                "changes", changes);
+        }
+        rows(entry, "", sentences);
+        Map<String, Object> json = entry.select("revision", "time", "author", "node", "reason");
+        json.put("changes", changes);
+        return json;
     }
 
     /** The key of a grant is a principal, so its name says nothing about secrets. */
-    private static String sentence(AuditChange change) {
-        if (change.what().equals(GRANT)) {
-            return "grant on " + change.namespace() + " for " + change.key() + step(change, "none");
-        } else if (change.what().equals("access-mode")) {
-            return "access mode" + step(change, AccessMode.OFF.name());
-        } else if (change.what().equals("seal")) {
-            return "key of " + change.namespace() + step(change, "none");
-        }
-        String what = change.what().equals("value") ? "" : change.what() + " ";
-        return what + change.namespace() + " "
-                + (hasOnlyPlaceholders(change)
-                        ? Secrets.plainSentence(change.key(), change.before(), change.after())
-                        : Secrets.GUESSED.sentence(change.key(), change.before(), change.after()));
+    private static String sentence(String what, String name, KeyStep change) {
+        return switch (what) {
+            case GRANT -> "grant on " + name + " for " + change.key() + step(change, "none");
+            case "access-mode" -> "access mode" + step(change, AccessMode.OFF.name());
+            case "seal" -> "key of " + name + step(change, "none");
+            default ->
+                (what.equals("value") ? "" : what + " ") + name + " "
+                        + (hasOnlyPlaceholders(change)
+                                ? Secrets.plainSentence(change.key(), change.before(), change.after())
+                                : Secrets.GUESSED.sentence(change.key(), change.before(), change.after()));
+        };
     }
 
-    private static boolean hasOnlyPlaceholders(AuditChange change) {
+    private static boolean hasOnlyPlaceholders(KeyStep change) {
         List<String> texts =
                 Stream.concat(change.before().stream(), change.after().stream()).toList();
         return !texts.isEmpty() && texts.stream().allMatch(PLACEHOLDER.asMatchPredicate());
     }
 
-    private static String step(AuditChange change, String absent) {
+    private static String step(KeyStep change, String absent) {
         return ": " + change.before().orElse(absent) + " -> " + change.after().orElse(absent);
     }
 
     /** A row for each key; the first one also says who, when and why. */
-    private void rows(long revision, Instant time, String author, String reason, List<String> sentences) {
+    private void rows(JsonObject commit, String note, List<String> sentences) {
         int shown = Math.min(sentences.size(), KEYS_SHOWN);
-        table.row(revision, time.truncatedTo(ChronoUnit.SECONDS), author, reason, shown == 0 ? "" : sentences.get(0));
+        table.row(
+                commit.number("revision"),
+                second(commit),
+                commit.text("author"),
+                commit.text("reason") + note,
+                shown == 0 ? "" : sentences.get(0));
         for (int i = 1; i < shown; i++) {
             table.row("", "", "", "", sentences.get(i));
         }

@@ -1,16 +1,8 @@
 package dev.confab.cli;
 
-import dev.confab.Author;
-import dev.confab.Confab;
-import dev.confab.ConfigMap;
-import dev.confab.DryRun;
-import dev.confab.ImportResult;
 import dev.confab.format.ConfigFile;
 import dev.confab.format.ConfigFormat;
 import dev.confab.format.FormatLimits;
-import dev.confab.model.ImportMode;
-import dev.confab.model.Outcome;
-import dev.confab.model.Pending;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -57,37 +49,21 @@ final class ImportCommand extends WriteCommand {
     @Mixin
     private SealedOption sealed = new SealedOption();
 
-    @Mixin
-    private WriteOptions writeOptions = new WriteOptions();
-
-    @Mixin
-    private WaitOption wait = new WaitOption();
-
     @Override
-    Report run(Confab confab, Author author) {
-        ImportMode mode = isReplacing ? ImportMode.REPLACE : ImportMode.MERGE;
-        ConfigMap map = writeOptions.map(author, namespace);
-        sealed.check(confab, namespace);
+    Report run(Cluster cluster) {
+        sealed.check(cluster, namespace);
         Map<String, String> values = read();
-        SealedOption.warnOfSealedTexts(program(), confab, namespace, values);
-        warnOfTemporaryValues(confab, values);
+        SealedOption.warnOfSealedTexts(program(), cluster, namespace, values);
+        warnOfTemporaryValues(cluster, values);
+        ApiRequest write = request(isReplacing ? "PUT" : "PATCH", "namespaces", namespace)
+                .withBody("values", cluster.toSend(namespace, values));
         if (isDryRun) {
-            DryRun dryRun = map.dryRunImport(values, mode);
-            return withCaveat(
-                            confab, DryRunReport.of(dryRun, dryRun.differences().values()))
-                    .with(RolloutNotices.of(confab, namespace, dryRun));
+            return DryRunReport.of(cluster.dryRun(write));
         }
         if (!isReplacing) {
             approval.limitToNamedKeys();
         }
-        Outcome outcome = approval.write(
-                confab,
-                program(),
-                () -> Plan.of(confab, namespace, map.dryRunImport(values, mode)),
-                revision -> revision == Approval.ANY_REVISION
-                        ? map.importValues(values, mode).thenApply(ImportResult::outcome)
-                        : map.importIfRevision(values, mode, revision));
-        return wait.report(confab, program(), Written.keys(namespace, values.keySet(), outcome));
+        return report(cluster, approval.write(cluster, program(), namespace, write));
     }
 
     /** What takes the place of all must not be empty: the file may have been cut off. */
@@ -107,14 +83,12 @@ final class ImportCommand extends WriteCommand {
     }
 
     /** No difference shows it if the file has the temporary value itself, as an export does. */
-    private void warnOfTemporaryValues(Confab confab, Map<String, String> values) {
-        for (Pending pending : confab.pending()) {
-            if (pending instanceof Pending.Expiry expiry
-                    && expiry.namespace().equals(namespace)
-                    && values.containsKey(expiry.key())) {
-                program().warn(expiry.key() + " has a temporary value; the import makes the file's value permanent");
-            }
-        }
+    private void warnOfTemporaryValues(Cluster cluster, Map<String, String> values) {
+        PendingCommand.temporaryValues(cluster)
+                .filter(value -> value.text("namespace").equals(namespace) && values.containsKey(value.text("key")))
+                .forEach(value -> program()
+                        .warn(value.text("key")
+                                + " has a temporary value; the import makes the file's value permanent"));
     }
 
     private void warnOfUnknownProfiles(Set<String> known) {

@@ -6,6 +6,7 @@ import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
 import dev.confab.sealing.PublicSealKey;
 import dev.confab.sealing.SealKey;
+import dev.confab.sealing.SealedException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,18 @@ record KeyFiles(Map<Path, SealKey> keys) {
 
     Optional<SealKey> find(String id) {
         return keys.values().stream().filter(key -> key.id().equals(id)).findFirst();
+    }
+
+    /** Returns the plaintext of a value that is stored in a sealed namespace; the stored text if none of these keys opens it. */
+    String open(String namespace, String key, String stored) {
+        try {
+            return PublicSealKey.idOf(stored)
+                    .flatMap(this::find)
+                    .map(own -> own.open(namespace, key, stored))
+                    .orElse(stored);
+        } catch (SealedException e) {
+            return stored;
+        }
     }
 
     /**

@@ -1,14 +1,9 @@
 package dev.confab.cli;
 
-import dev.confab.Author;
-import dev.confab.Confab;
-import dev.confab.ConfigMap;
-import dev.confab.model.Outcome;
+import dev.confab.internal.json.JsonObject;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -33,45 +28,35 @@ final class LabelCommand extends WriteCommand {
     @Option(names = "--remove", description = "Remove the label.")
     private boolean isRemoving;
 
-    @Mixin
-    private WriteOptions writeOptions = new WriteOptions();
-
-    @Mixin
-    private WaitOption wait = new WaitOption();
-
     @Override
     boolean isWriting() {
         return label != null;
     }
 
     @Override
-    Report run(Confab confab, Author author) {
-        ConfigMap map = writeOptions.map(author, namespace);
-        if (label != null) {
-            Outcome outcome = await(change(confab, map, label));
-            return wait.report(confab, program(), Written.in(List.of(namespace), outcome));
+    Report run(Cluster cluster) {
+        if (label == null) {
+            return list(cluster);
         }
+        ApiRequest write =
+                request(isRemoving ? "DELETE" : "PUT", "labels", namespace).withText("label", label);
+        if (!isRemoving && revision != null) {
+            cluster.awaitHistory();
+        }
+        return report(
+                cluster,
+                cluster.write(
+                        isRemoving ? write : write.with("revision", revision).with("move", isMoving),
+                        List.of(namespace)));
+    }
+
+    private Report list(Cluster cluster) {
         if (isRemoving || isMoving || revision != null) {
             throw new IllegalArgumentException("--remove, --move and --revision need the name of a label");
         }
-        return list(map);
-    }
-
-    private static Report list(ConfigMap map) {
+        JsonObject answer = cluster.send(ApiRequest.in("GET", "labels", namespace));
         Table table = new Table("LABEL", "REVISION");
-        map.labels().forEach(table::row);
-        return Report.done(table.toString(), Json.object("namespace", map.name(), "labels", map.labels()));
-    }
-
-    private CompletableFuture<Outcome> change(Confab confab, ConfigMap map, String name) {
-        if (isRemoving) {
-            return map.removeLabel(name);
-        }
-        if (revision != null) {
-            awaitHistory(confab);
-        }
-        long marked = revision == null ? confab.head().revision() : revision;
-        Long before = map.labels().get(name);
-        return isMoving && before != null ? map.moveLabel(name, before, marked) : map.label(name, marked);
+        answer.textsByName("labels").forEach(table::row);
+        return Report.done(table.toString(), answer.select("namespace", "labels"));
     }
 }

@@ -2,6 +2,7 @@ package dev.confab.cli;
 
 import dev.confab.Confab;
 import dev.confab.Status;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -61,6 +63,9 @@ final class NodeCommand extends ProgramCommand {
     @Option(names = "--status-page", paramLabel = "HOST:PORT", description = "Serve the status page and the probes.")
     private @Nullable String statusPage;
 
+    @Mixin
+    private HttpApiSettings httpApi = new HttpApiSettings();
+
     @Option(names = "--label", paramLabel = "NAME=VALUE", description = "Such as zone=eu-1a; may be repeated.")
     private Map<String, String> labels = new LinkedHashMap<>();
 
@@ -77,7 +82,8 @@ final class NodeCommand extends ProgramCommand {
     @SuppressWarnings("try") // the termination only has to be open
     public Integer call() {
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "info"); // before the first logger
-        NodeSettings settings = new NodeSettings(program().settings().with(said()), labels);
+        NodeSettings settings =
+                new NodeSettings(program().settings().with(said()).with(httpApi.said()), labels);
         settings.ignored().forEach(key -> program().warn("confab node does not use " + key + " of the options file"));
         // The JVM would end with 143, which supervisors take for a failure.
         try (Termination termination =

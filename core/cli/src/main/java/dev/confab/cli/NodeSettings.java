@@ -6,6 +6,7 @@ import dev.confab.Durability;
 import dev.confab.access.TokenIssuer;
 import dev.confab.gossip.DnsDiscovery;
 import dev.confab.history.HistoryOptions;
+import dev.confab.internal.api.ApiProperties;
 import dev.confab.model.Limit;
 import dev.confab.settings.ByteSize;
 import dev.confab.settings.ValueType;
@@ -34,7 +35,7 @@ final class NodeSettings {
 
     /** Keys of the file that {@link Connection} or other commands read. */
     private static final Pattern SHARED = Pattern.compile(
-            "tls\\.(certificate|key|authority|voters|(key|trust)-store(-password)?)|secret-file|insecure|token-file|key-file");
+            "tls\\.(certificate|key|authority|voters|(key|trust)-store(-password)?)|secret-file|insecure|token-(file|command)|key-file|url(-authority)?");
 
     /** How the library's messages name an option: {@code dataDirectory(...)}. */
     private static final Pattern METHOD = Pattern.compile("(?<![\\w.])([a-z][A-Za-z]*)\\((\\.{3})?\\)");
@@ -60,6 +61,7 @@ final class NodeSettings {
         while (addIssuer("tokens[" + listed + "].")) {
             listed++;
         }
+        ApiProperties.read(this::find).ifPresent(options::httpApi);
         set("status-page", options::statusPage);
         setFlag("status-page-beyond-loopback", options::statusPageBeyondLoopback);
     }
@@ -224,6 +226,8 @@ final class NodeSettings {
 
     private static String withOptionNames(RuntimeException failure) {
         String message = Failure.withOptionNames(Failure.message(failure))
+                .replaceAll("HttpApi\\.(token|insecure)\\(\\.*\\)", "--http-api-$1")
+                .replace("HttpApi.tls(...)", "--http-api-certificate and --http-api-key")
                 .replace("tokens(...)", "--tokens-issuer")
                 .replace("tls(...)", "--tls-certificate")
                 .replace("founders(1)", "--founders 1");

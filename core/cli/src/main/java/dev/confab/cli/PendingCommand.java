@@ -1,10 +1,12 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
-import dev.confab.model.Pending;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -14,38 +16,38 @@ import picocli.CommandLine.Command;
 final class PendingCommand extends ClusterCommand {
 
     @Override
-    Report run(Confab confab) {
+    Report run(Cluster cluster) {
         Table table = new Table("ID", "DUE", "AUTHOR", "REASON", "CHANGE");
-        List<Map<String, Object>> all = confab.pending().stream()
-                .map(pending -> row(table, pending, secrets(confab, pending)))
-                .toList();
-        return Report.done(table.toString(), Json.object("pending", all));
-    }
-
-    private static Secrets secrets(Confab confab, Pending pending) {
-        return pending instanceof Pending.Expiry expiry ? Secrets.of(confab, expiry.namespace()) : Secrets.GUESSED;
-    }
-
-    private static Map<String, Object> row(Table table, Pending pending, Secrets secrets) {
-        String shown = String.join(", ", changes(pending, secrets::shown));
-        table.row(pending.id(), pending.due(), pending.author(), pending.reason(), shown);
-        return Json.object(
-                "id", pending.id(),
-                "due", pending.due(),
-                "revision", pending.revision(),
-                "author", pending.author(),
-                "node", pending.node(),
-                "reason", pending.reason(),
-                "changes", changes(pending, secrets::inJson));
-    }
-
-    private static List<String> changes(Pending pending, BinaryOperator<String> mask) {
-        if (pending instanceof Pending.Scheduled scheduled) {
-            return scheduled.changes();
+        List<Map<String, Object>> rows = new ArrayList<>();
+        for (JsonObject pending : all(cluster)) {
+            Secrets secrets = Secrets.of(pending.is("sealed"));
+            table.row(
+                    pending.text("id"),
+                    pending.text("due"),
+                    pending.text("author"),
+                    pending.text("reason"),
+                    String.join(", ", changes(pending, secrets::shown)));
+            Map<String, Object> json = pending.select("id", "due", "revision", "author", "node", "reason");
+            json.put("changes", changes(pending, secrets::inJson));
+            rows.add(json);
         }
-        Pending.Expiry expiry = (Pending.Expiry) pending;
-        return List.of(expiry.beneath()
-                .map(value -> "back to " + mask.apply(expiry.key(), value))
-                .orElse("remove"));
+        return Report.done(table.toString(), Json.object("pending", rows));
+    }
+
+    static List<JsonObject> all(Cluster cluster) {
+        return cluster.send(ApiRequest.get("pending")).objects("pending");
+    }
+
+    /** The temporary values, each with its {@code namespace} and {@code key}. */
+    static Stream<JsonObject> temporaryValues(Cluster cluster) {
+        return all(cluster).stream().filter(pending -> pending.has("key"));
+    }
+
+    private static List<String> changes(JsonObject pending, BinaryOperator<String> mask) {
+        return pending.has("changes")
+                ? pending.texts("changes")
+                : List.of(pending.findText("beneath")
+                        .map(value -> "back to " + mask.apply(pending.text("key"), value))
+                        .orElse("remove"));
     }
 }

@@ -1,10 +1,7 @@
 package dev.confab.cli;
 
-import dev.confab.Author;
-import dev.confab.Confab;
-import dev.confab.DryRun;
-import dev.confab.Transaction;
-import dev.confab.model.LimitExceededException;
+import dev.confab.internal.json.Json;
+import dev.confab.model.Limit;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -64,36 +61,40 @@ final class PutCommand extends WriteCommand {
     @Mixin
     private SealedOption sealed = new SealedOption();
 
-    @Mixin
-    private WriteOptions writeOptions = new WriteOptions();
-
-    @Mixin
-    private WaitOption wait = new WaitOption();
-
     @Override
-    Report run(Confab confab, Author author) {
+    Report run(Cluster cluster) {
         if (effectiveAt != null && wait.isGiven()) {
             throw new IllegalArgumentException(
                     "--wait cannot wait for a value that takes effect later; leave out --wait or --at");
         }
-        Transaction change = writeOptions.transaction(author);
-        sealed.check(confab, namespace);
-        String text = text(confab);
-        SealedOption.warnOfSealedTexts(program(), confab, namespace, Map.of(key, text));
-        if (expiresAfter == null) {
-            change.put(namespace, key, text);
-        } else {
-            change.put(namespace, key, text, expiresAfter);
-        }
-        if (version != null) {
-            change.ifVersion(namespace, key, version);
-        }
-        if (effectiveAt == null) {
-            return wait.report(confab, program(), Written.keys(namespace, List.of(key), await(change.commit())));
-        }
-        List<String> aborted =
-                change.effectiveAt(PastMoment.instant(effectiveAt)).dryRun().abortedRollouts();
-        Report scheduled = Report.of(confab, namespace, await(change.commit()));
+        sealed.check(cluster, namespace);
+        Map<String, String> values = Map.of(key, text(cluster));
+        SealedOption.warnOfSealedTexts(program(), cluster, namespace, values);
+        ApiRequest write = request("POST", "transactions")
+                .withBody(
+                        "changes",
+                                List.of(Json.object(
+                                        "namespace",
+                                        namespace,
+                                        "key",
+                                        key,
+                                        "value",
+                                        cluster.toSend(namespace, values).get(key),
+                                        "expiresAfter",
+                                        expiresAfter)),
+                        "conditions",
+                                version == null
+                                        ? null
+                                        : List.of(Json.object("namespace", namespace, "key", key, "version", version)),
+                        "effectiveAt", effectiveAt == null ? null : PastMoment.instant(effectiveAt));
+        return effectiveAt == null
+                ? report(cluster, cluster.write(write, List.of(namespace)))
+                : schedule(cluster, write);
+    }
+
+    private Report schedule(Cluster cluster, ApiRequest write) {
+        List<String> aborted = RolloutNotices.ofDryRun(cluster.dryRun(write)).abortedIds();
+        Report scheduled = cluster.write(write, List.of(namespace)).report();
         return aborted.isEmpty() || scheduled.exitCode() != ExitCode.DONE
                 ? scheduled
                 : scheduled.with(
@@ -102,18 +103,18 @@ final class PutCommand extends WriteCommand {
                         Json.object("abortedRolloutsWhenDue", aborted));
     }
 
-    private String text(Confab confab) {
+    private String text(Cluster cluster) {
         if (value != null && file == null) {
             return value;
         }
         if (value == null && file != null) {
-            String text = TextInput.value(file, program().console().in(), size -> requireSize(confab, size));
+            String text = TextInput.value(file, program().console().in(), size -> requireSize(cluster, size));
             if (text.isEmpty()) { // as after a failed command in a pipe
                 program().warn(TextInput.name(file) + " is empty, so the value is the empty text");
             }
             return text;
         }
-        if (value == null && confab.map(namespace).isSealed()) {
+        if (value == null && cluster.sealKey(namespace).isPresent()) {
             return program().console().askSecret(key);
         }
         if (value == null && program().console().isTerminal()) {
@@ -125,13 +126,12 @@ final class PutCommand extends WriteCommand {
                 + " put -- before a value that looks like an option");
     }
 
-    /** Each cluster has its own limits, and a dry run tells them. */
-    private void requireSize(Confab confab, int size) {
-        DryRun trial =
-                confab.transaction().put(namespace, key, " ".repeat(size)).dryRun();
-        if (trial.failure().orElse(null) instanceof LimitExceededException exceeded) {
-            throw new RefusedException(exceeded.limit() + " allows at most " + exceeded.max() + ", and the value of "
-                    + key + " has " + size + " bytes or more; make it smaller or split it");
+    /** Each cluster has its own limits. */
+    private void requireSize(Cluster cluster, int size) {
+        long max = cluster.head().number("valueBytesMax");
+        if (size > max) {
+            throw new RefusedException(Limit.VALUE_BYTES + " allows at most " + max + ", and the value of " + key
+                    + " has " + size + " bytes or more; make it smaller or split it");
         }
     }
 }

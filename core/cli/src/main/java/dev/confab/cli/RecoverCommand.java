@@ -4,6 +4,7 @@ import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.Recovery;
 import dev.confab.history.HistoryOptions;
+import dev.confab.internal.json.Json;
 import dev.confab.model.NoQuorumException;
 import dev.confab.runtime.ClusterReport.Voter;
 import dev.confab.runtime.Recovered;

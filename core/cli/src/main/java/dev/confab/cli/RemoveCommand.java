@@ -1,9 +1,6 @@
 package dev.confab.cli;
 
-import dev.confab.Author;
-import dev.confab.Confab;
-import dev.confab.Transaction;
-import dev.confab.model.Outcome;
+import dev.confab.internal.json.Json;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,26 +20,17 @@ final class RemoveCommand extends WriteCommand {
     @Mixin
     private Approval approval = new Approval();
 
-    @Mixin
-    private WriteOptions writeOptions = new WriteOptions();
-
-    @Mixin
-    private WaitOption wait = new WaitOption();
-
     @Override
-    Report run(Confab confab, Author author) {
+    Report run(Cluster cluster) {
         approval.limitToNamedKeys();
-        Outcome outcome = approval.write(
-                confab,
-                program(),
-                () -> Plan.of(confab, namespace, change(author).dryRun()),
-                revision -> change(author).ifRevision(namespace, revision).commit());
-        return wait.report(confab, program(), Written.keys(namespace, keys, outcome));
-    }
-
-    private Transaction change(Author author) {
-        Transaction change = writeOptions.transaction(author).onlyIfChanged();
-        keys.forEach(key -> change.remove(namespace, key));
-        return change;
+        ApiRequest write = request("POST", "transactions")
+                .withBody(
+                        "changes",
+                        keys.stream()
+                                .map(key -> Json.object("namespace", namespace, "key", key, "remove", true))
+                                .toList(),
+                        "onlyIfChanged",
+                        true);
+        return report(cluster, approval.write(cluster, program(), namespace, write));
     }
 }

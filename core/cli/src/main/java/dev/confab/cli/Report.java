@@ -1,10 +1,8 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
+import dev.confab.internal.json.Json;
 import dev.confab.model.Outcome;
-import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -23,16 +21,6 @@ record Report(int exitCode, String text, String complaint, Map<String, ?> json) 
         return new Report(ExitCode.DONE, text, "", json);
     }
 
-    /** What became of a write to that namespace, and of its rollouts. */
-    static Report of(Confab confab, String namespace, Outcome outcome) {
-        return of(confab, List.of(namespace), outcome);
-    }
-
-    /** What became of a write to those namespaces, and of their rollouts. */
-    static Report of(Confab confab, Collection<String> namespaces, Outcome outcome) {
-        return of(outcome).with(RolloutNotices.of(confab, namespaces, outcome));
-    }
-
     /** Adds them to the complaint, so that scripts find the text as it is without rollouts. */
     Report with(RolloutNotices rollouts) {
         return with(rollouts.text(), rollouts.json());
@@ -45,7 +33,7 @@ record Report(int exitCode, String text, String complaint, Map<String, ?> json) 
         return new Report(exitCode, text, complaint + lines, all);
     }
 
-    /** What became of a write that concerns no rollout. */
+    /** What became of a write. */
     static Report of(Outcome outcome) {
         long revision = outcome.revision();
         if (outcome instanceof Outcome.Committed) {

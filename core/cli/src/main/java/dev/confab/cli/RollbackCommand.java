@@ -1,11 +1,5 @@
 package dev.confab.cli;
 
-import dev.confab.Author;
-import dev.confab.Confab;
-import dev.confab.DryRun;
-import dev.confab.Rollback;
-import dev.confab.model.Outcome;
-import java.util.Collection;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,44 +29,18 @@ final class RollbackCommand extends WriteCommand {
     @Mixin
     private Approval approval = new Approval();
 
-    @Mixin
-    private WriteOptions writeOptions = new WriteOptions();
-
-    @Mixin
-    private WaitOption wait = new WaitOption();
-
     @Override
-    Report run(Confab confab, Author author) {
-        awaitHistory(confab);
-        Rollback rollback = rollback(confab, author);
-        if (isPreview) {
-            DryRun dryRun = rollback.dryRun();
-            return withCaveat(confab, DryRunReport.of(dryRun, rollback.preview().differences()))
-                    .with(RolloutNotices.of(confab, namespace, dryRun));
-        }
-        Outcome outcome = approval.write(
-                confab,
-                program(),
-                () -> Plan.of(confab, namespace, rollback.ifRevision(Approval.ANY_REVISION)),
-                revision -> rollback.ifRevision(revision).commit());
-        Collection<String> named =
-                keys.isEmpty() ? confab.map(namespace).toMap().keySet() : keys;
-        return wait.report(confab, program(), Written.keys(namespace, named, outcome));
-    }
-
-    private Rollback rollback(Confab confab, Author author) {
-        Rollback rollback = writeOptions.rollback(author);
-        if (keys.isEmpty()) {
-            rollback.namespace(namespace);
-        } else {
-            rollback.keys(namespace, keys.toArray(String[]::new));
-        }
-        if (isWithRules) {
-            rollback.withRules();
-        }
-        return new PastMoment(moment).choose(rollback::to, rollback::to, label -> {
-            Long revision = confab.map(namespace).labels().get(label); // now: it may be moved while the question waits
-            return revision == null ? rollback.to(label) : rollback.to(revision);
-        });
+    Report run(Cluster cluster) {
+        cluster.awaitHistory();
+        String fixed = PastMoment.fixed(moment);
+        // A label is looked up now, since it may be moved while the question waits.
+        String to = cluster.send(ApiRequest.in("GET", "labels", namespace))
+                .textsByName("labels")
+                .getOrDefault(fixed, fixed);
+        ApiRequest write = request("POST", "rollbacks", namespace)
+                .withBody("to", to, "keys", keys.isEmpty() ? null : keys, "withRules", isWithRules);
+        return isPreview
+                ? DryRunReport.of(cluster.dryRun(write))
+                : report(cluster, approval.write(cluster, program(), namespace, write));
     }
 }

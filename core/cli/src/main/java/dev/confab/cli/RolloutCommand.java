@@ -1,10 +1,12 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
-import dev.confab.rollout.RolloutStatus;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
+import dev.confab.rollout.RolloutPhase;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -22,56 +24,57 @@ import picocli.CommandLine.Command;
 final class RolloutCommand extends ClusterCommand {
 
     @Override
-    Report run(Confab confab) {
+    Report run(Cluster cluster) {
         Table table = new Table("ID", "NAMESPACES", "PROGRESS", "AUDIENCE", "AUTHOR", "REASON", "NOTE");
-        List<RolloutStatus> all = confab.rollouts();
+        List<JsonObject> all = cluster.send(ApiRequest.get("rollouts")).objects("rollouts");
         all.forEach(each -> table.row(
-                each.id(),
-                String.join(", ", each.namespaces()),
-                each.progress(),
-                each.audience(),
-                each.author(),
-                each.reason(),
-                each.note()));
+                each.text("id"),
+                String.join(", ", each.texts("namespaces")),
+                each.text("progress"),
+                audience(each),
+                each.text("author"),
+                each.text("reason"),
+                each.text("note")));
         return Report.done(
                 table.toString(),
                 Json.object("rollouts", all.stream().map(RolloutCommand::json).toList()));
     }
 
-    static Map<String, Object> json(RolloutStatus rollout) {
-        Map<String, Object> changes = new TreeMap<>();
-        rollout.changes()
-                .forEach((namespace, comparison) -> changes.put(namespace, Differences.json(List.of(comparison))));
-        return Json.object(
+    static List<JsonObject> open(Cluster cluster) {
+        return cluster.send(ApiRequest.get("rollouts").with("open", true)).objects("rollouts");
+    }
+
+    static RolloutPhase phase(JsonObject rollout) {
+        return RolloutPhase.valueOf(rollout.text("phase").toUpperCase(Locale.ROOT));
+    }
+
+    static Map<String, Object> json(JsonObject rollout) {
+        Map<String, Object> json = rollout.select(
                 "id",
-                rollout.id(),
                 "phase",
-                rollout.phase(),
                 "step",
-                rollout.step(),
                 "steps",
-                rollout.steps(),
                 "audience",
-                rollout.audience().isForRequests() ? "requests" : "nodes",
                 "labels",
-                rollout.audience().labels(),
                 "observationMillis",
-                rollout.observation().toMillis(),
                 "started",
-                rollout.started(),
                 "namespaces",
-                rollout.namespaces(),
                 "author",
-                rollout.author(),
                 "reason",
-                rollout.reason(),
                 "revision",
-                rollout.revision(),
-                "note",
-                rollout.note(),
-                "changes",
-                changes,
-                "nodes",
-                rollout.nodes());
+                "note");
+        json.putAll(Json.object("changes", Diff.jsonByNamespace(Diff.all(rollout)), "nodes", rollout.texts("nodes")));
+        return json;
+    }
+
+    private static String audience(JsonObject rollout) {
+        Map<String, String> labels = rollout.textsByName("labels");
+        return rollout.text("audience")
+                + (labels.isEmpty()
+                        ? ""
+                        : " with "
+                                + labels.entrySet().stream()
+                                        .map(Object::toString)
+                                        .collect(Collectors.joining(", ")));
     }
 }

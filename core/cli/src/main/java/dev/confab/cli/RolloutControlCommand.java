@@ -1,96 +1,63 @@
 package dev.confab.cli;
 
-import dev.confab.Author;
-import dev.confab.Confab;
-import dev.confab.RolloutControl;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
-import dev.confab.model.Outcome;
 import dev.confab.rollout.RolloutPhase;
-import dev.confab.rollout.RolloutStatus;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The commands that steer an open rollout. */
 abstract class RolloutControlCommand extends WriteCommand {
 
-    private final Function<RolloutControl, CompletableFuture<Outcome>> action;
-
     @Parameters(paramLabel = "ID", description = "As rollout lists it.")
     private String id = "";
 
-    @Mixin
-    private WriteOptions writeOptions = new WriteOptions();
-
-    @Mixin
-    private WaitOption wait = new WaitOption();
-
-    RolloutControlCommand(Function<RolloutControl, CompletableFuture<Outcome>> action) {
-        this.action = action;
-    }
-
+    /** The name of the command is that of the action. */
     @Override
-    final Report run(Confab confab, Author author) {
-        RolloutControl rollout = writeOptions.rollout(author, id);
-        int step = wait.isGiven() ? requestedStep(rollout.status().step()) : 0;
-        Outcome outcome = await(action.apply(rollout));
-        RolloutStatus status = rollout.status();
-        Report written = step > 0 && status.phase() != RolloutPhase.PROMOTED
-                ? wait.reportStep(program(), Report.of(confab, status.namespaces(), outcome), rollout, step)
-                : wait.report(confab, program(), Written.in(status.namespaces(), outcome));
-        String text = written.text() + Escapes.line(rollout.status().toString()) + "\n";
-        return new Report(written.exitCode(), text, written.complaint(), written.json());
+    final Report run(Cluster cluster) {
+        ApiRequest status = ApiRequest.get("rollouts", id);
+        long step = wait.isGiven() ? requestedStep(cluster.send(status).number("step")) : 0;
+        JsonObject answer =
+                cluster.send(writeOptions.addTo(ApiRequest.of("POST", "rollouts", id, "actions", spec().name())));
+        JsonObject rollout = cluster.send(status);
+        Written written = Written.of(rollout.texts("namespaces"), answer);
+        Report report = step > 0 && RolloutCommand.phase(rollout) != RolloutPhase.PROMOTED
+                ? wait.reportStep(cluster, program(), written.report(), new WaitOption.AwaitedStep(id, step))
+                : report(cluster, written);
+        String summary = (wait.isGiven() ? cluster.send(status) : rollout).text("summary");
+        return new Report(
+                report.exitCode(), report.text() + Escapes.line(summary) + "\n", report.complaint(), report.json());
     }
 
     /** The step for which this command asks, or 0 if it gives the candidates to nobody. */
-    int requestedStep(int present) {
+    long requestedStep(long present) {
         return 0;
     }
 
     @Command(name = "pause", description = "Holds a rollout at its step.")
-    static final class Pause extends RolloutControlCommand {
-        Pause() {
-            super(RolloutControl::pause);
-        }
-    }
+    static final class Pause extends RolloutControlCommand {}
 
     @Command(name = "resume", description = "Lets a paused rollout go on by itself.")
     static final class Resume extends RolloutControlCommand {
-        Resume() {
-            super(RolloutControl::resume);
-        }
 
         @Override
-        int requestedStep(int present) {
+        long requestedStep(long present) {
             return Math.max(1, present);
         }
     }
 
     @Command(name = "advance", description = "Takes the next step now; after the last one it promotes.")
     static final class Advance extends RolloutControlCommand {
-        Advance() {
-            super(RolloutControl::advance);
-        }
 
         @Override
-        int requestedStep(int present) {
+        long requestedStep(long present) {
             return present + 1;
         }
     }
 
     @Command(name = "promote", description = "Makes the candidates the stable values of everybody.")
-    static final class Promote extends RolloutControlCommand {
-        Promote() {
-            super(RolloutControl::promote);
-        }
-    }
+    static final class Promote extends RolloutControlCommand {}
 
     @Command(name = "abort", description = "Takes the candidates back.")
-    static final class Abort extends RolloutControlCommand {
-        Abort() {
-            super(RolloutControl::abort);
-        }
-    }
+    static final class Abort extends RolloutControlCommand {}
 }

@@ -1,9 +1,8 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
-import dev.confab.rollout.Evidence;
-import dev.confab.rollout.RolloutStatus;
 import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
@@ -19,41 +18,27 @@ final class RolloutShowCommand extends ClusterCommand {
     private String id = "";
 
     @Override
-    Report run(Confab confab) {
-        Evidence evidence = await(confab.rollout(id).evidence());
-        RolloutStatus rollout = confab.rollout(id).status();
-        Map<String, String> findings = findings(evidence);
+    Report run(Cluster cluster) {
+        JsonObject evidence = cluster.send(ApiRequest.get("rollouts", id, "evidence"));
+        JsonObject rollout = cluster.send(ApiRequest.get("rollouts", id));
         Table table = new Table("NODE", "HAS IT", "STATE");
-        findings.forEach((node, finding) -> table.row(node, "yes", finding));
-        rollout.otherNodes().forEach((node, why) -> table.row(node, "no", why));
+        findings(evidence).forEach((node, finding) -> table.row(node, "yes", finding));
+        rollout.textsByName("otherNodes").forEach((node, why) -> table.row(node, "no", why));
         Map<String, Object> json = RolloutCommand.json(rollout);
-        Map<String, Long> wellMillis = new TreeMap<>();
-        evidence.well().forEach((node, time) -> wellMillis.put(node, time.toMillis()));
-        json.put(
-                "evidence",
-                Json.object(
-                        "wellMillis",
-                        wellMillis,
-                        "unwell",
-                        evidence.unwell(),
-                        "pending",
-                        evidence.pending(),
-                        "silent",
-                        evidence.silent()));
-        json.put("otherNodes", rollout.otherNodes());
+        json.putAll(Json.object("evidence", evidence, "otherNodes", rollout.object("otherNodes")));
         return Report.done(
-                Escapes.line(rollout.toString()) + "\n"
-                        + Differences.text(rollout.changes().values())
-                        + (rollout.phase().isOpen() ? table : ""),
+                Escapes.line(rollout.text("summary")) + "\n" + Diff.text(Diff.all(rollout))
+                        + (RolloutCommand.phase(rollout).isOpen() ? table : ""),
                 json);
     }
 
-    private static Map<String, String> findings(Evidence evidence) {
+    private static Map<String, String> findings(JsonObject evidence) {
         Map<String, String> findings = new TreeMap<>();
-        evidence.well().forEach((node, time) -> findings.put(node, "well for " + time.toSeconds() + " s"));
-        evidence.unwell().forEach((node, fault) -> findings.put(node, "unwell: " + fault));
-        evidence.pending().forEach(node -> findings.put(node, "not applied yet"));
-        evidence.silent().forEach(node -> findings.put(node, "silent"));
+        evidence.textsByName("wellMillis")
+                .forEach((node, millis) -> findings.put(node, "well for " + (Long.parseLong(millis) / 1000) + " s"));
+        evidence.textsByName("unwell").forEach((node, fault) -> findings.put(node, "unwell: " + fault));
+        evidence.texts("pending").forEach(node -> findings.put(node, "not applied yet"));
+        evidence.texts("silent").forEach(node -> findings.put(node, "silent"));
         return findings;
     }
 }

@@ -1,20 +1,12 @@
 package dev.confab.cli;
 
-import dev.confab.Author;
-import dev.confab.Confab;
-import dev.confab.ConfigSchema;
-import dev.confab.DryRun;
-import dev.confab.SchemaChange;
-import dev.confab.model.InvalidValueException;
-import dev.confab.model.Outcome;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.schema.Rule;
-import dev.confab.schema.Violation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,12 +23,6 @@ abstract class SchemaChangeCommand extends WriteCommand {
 
     @Mixin
     private Approval approval = new Approval();
-
-    @Mixin
-    private WriteOptions writeOptions = new WriteOptions();
-
-    @Mixin
-    private WaitOption wait = new WaitOption();
 
     @Command(
             name = "set",
@@ -62,24 +48,20 @@ abstract class SchemaChangeCommand extends WriteCommand {
         private boolean isForced;
 
         @Override
-        Report run(Confab confab, Author author) {
+        Report run(Cluster cluster) {
             String name = TextInput.name(file);
             List<Rule> rules = SchemaFile.read(
                     name, TextInput.bytes(file, program().console().in()));
             if (rules.isEmpty()) {
                 throw new RefusedException(name + " has no rule; nothing was written");
             }
-            return change(confab, author, isForced, schema -> {
-                if (isReplacing) {
-                    schema.keySet().retainAll(rules.stream().map(Rule::target).toList());
-                }
-                rules.forEach(rule -> schema.merge(rule.target(), rule, SetRules::keepIfSame));
-            });
-        }
-
-        /** The line breaks of a stored JSON Schema are no reason to write it again. */
-        private static Rule keepIfSame(Rule stored, Rule read) {
-            return SchemaFile.text(stored).equals(SchemaFile.text(read)) ? stored : read;
+            Map<String, String> stored = cluster.send(ApiRequest.in("GET", "schemas", super.namespace))
+                    .textsByName("rules");
+            return change(
+                    cluster,
+                    request(isReplacing ? "PUT" : "PATCH", "schemas", super.namespace)
+                            .with("force", isForced)
+                            .withBody("rules", SchemaFile.texts(rules, stored)));
         }
     }
 
@@ -93,50 +75,26 @@ abstract class SchemaChangeCommand extends WriteCommand {
         private List<String> targets = List.of();
 
         @Override
-        Report run(Confab confab, Author author) {
-            return change(confab, author, false, schema -> targets.forEach(schema::remove));
+        Report run(Cluster cluster) {
+            Map<String, @Nullable String> removals = new TreeMap<>();
+            targets.forEach(target -> removals.put(target, null));
+            return change(cluster, request("PATCH", "schemas", super.namespace).withBody("rules", removals));
         }
     }
 
-    /** The edit is given the present rules by their targets, perhaps several times. */
-    final Report change(Confab confab, Author author, boolean isForced, Consumer<Map<String, Rule>> edit) {
-        ConfigSchema checked = writeOptions.schema(author, namespace);
-        ConfigSchema schema = isForced ? checked.force() : checked;
-        Supplier<Rule[]> wanted = () -> edited(schema.rules(), edit);
+    final Report change(Cluster cluster, ApiRequest write) {
         if (isDryRun) {
-            DryRun dryRun = schema.dryRunReplace(wanted.get());
-            Report report = withCaveat(
-                            confab, DryRunReport.of(dryRun, dryRun.differences().values()))
-                    .with(RolloutNotices.of(confab, namespace, dryRun));
-            return isForced && dryRun.isAccepted()
-                    ? SchemaCommand.withBreaches(report, violations(checked.dryRunReplace(wanted.get())))
-                    : report;
+            JsonObject dryRun = cluster.dryRun(write);
+            return withBreaches(DryRunReport.of(dryRun), dryRun);
         }
-        Outcome outcome = approval.write(
-                confab,
-                program(),
-                () -> plan(confab, schema, wanted),
-                revision -> schema.ifRevision(revision).replace(wanted.get()).thenApply(SchemaChange::outcome));
-        Report report = wait.report(confab, program(), Written.in(List.of(namespace), outcome));
-        return isForced ? SchemaCommand.withBreaches(report, schema.breaches()) : report;
+        Written written = approval.write(cluster, program(), namespace, write);
+        return withBreaches(report(cluster, written), written.answer());
     }
 
-    private Plan plan(Confab confab, ConfigSchema schema, Supplier<Rule[]> wanted) {
-        long revision = confab.head().revision(); // before the rules are read
-        Plan plan = Plan.of(confab, namespace, schema.dryRunReplace(wanted.get()));
-        return new Plan(namespace, revision, plan.differences(), plan.rollouts());
-    }
-
-    private static Rule[] edited(List<Rule> present, Consumer<Map<String, Rule>> edit) {
-        Map<String, Rule> rules = new TreeMap<>();
-        present.forEach(rule -> rules.put(rule.target(), rule));
-        edit.accept(rules);
-        return rules.values().toArray(Rule[]::new);
-    }
-
-    private static List<Violation> violations(DryRun dryRun) {
-        return dryRun.failure().orElse(null) instanceof InvalidValueException invalid
-                ? invalid.violations()
-                : List.of();
+    /** Only a change that is forced has any. */
+    private static Report withBreaches(Report report, JsonObject answer) {
+        return answer.has("breaches")
+                ? SchemaCommand.withBreaches(report, Failure.violations(answer, "breaches"))
+                : report;
     }
 }

@@ -1,8 +1,9 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
-import dev.confab.ConfigSchema;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.Passwords;
 import dev.confab.schema.KeyRule;
 import dev.confab.schema.Rule;
 import dev.confab.schema.Violation;
@@ -27,12 +28,16 @@ final class SchemaCommand extends ClusterCommand {
     private boolean isWithSecrets;
 
     @Override
-    Report run(Confab confab) {
+    Report run(Cluster cluster) {
         if (namespace == null) {
             throw new IllegalArgumentException("a NAMESPACE must be given; see confab schema --help");
         }
-        ConfigSchema schema = confab.schema(namespace);
-        List<Rule> rules = schema.rules();
+        JsonObject schema = cluster.send(ApiRequest.in("GET", "schemas", namespace));
+        List<Rule> rules = schema.object("rules").members().keySet().stream()
+                .map(target -> Rule.parse(target, schema.object("rules").text(target)))
+                .toList();
+        boolean isCheckedHere =
+                cluster.member().isEmpty() && cluster.sealKey(namespace).isPresent(); // the API decrypts nothing
         String text = rules.stream()
                 .map(rule -> new SchemaLine(rule.target(), shown(rule)) + "\n")
                 .collect(Collectors.joining());
@@ -43,12 +48,15 @@ final class SchemaCommand extends ClusterCommand {
                         namespace,
                         "rules",
                         rules.stream().map(this::json).toList()));
-        return withBreaches(report, schema.breaches()).with(note(namespace, rules), Map.of());
+        return withBreaches(
+                        report,
+                        isCheckedHere ? cluster.sealing(namespace).breaches() : Failure.violations(schema, "breaches"))
+                .with(note(namespace, rules), Map.of());
     }
 
     /** Adds the values that break the schema. */
     static Report withBreaches(Report report, List<Violation> violations) {
-        List<Violation> breaches = violations.stream().map(Differences::shown).toList();
+        List<Violation> breaches = violations.stream().map(Failure::shown).toList();
         return report.with(
                 breaches.stream()
                         .map(breach ->
@@ -77,7 +85,7 @@ final class SchemaCommand extends ClusterCommand {
     }
 
     private String shown(Rule rule) {
-        return isHidden(rule) ? Differences.HIDDEN : SchemaFile.text(rule);
+        return isHidden(rule) ? Passwords.HIDDEN : SchemaFile.text(rule);
     }
 
     /** Only {@code default} and {@code one-of} hold values. */

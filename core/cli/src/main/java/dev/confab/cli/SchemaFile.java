@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.Passwords;
 import dev.confab.schema.JsonSchemaRule;
 import dev.confab.schema.Rule;
 import dev.confab.schema.RuleSyntaxException;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -43,6 +45,18 @@ final class SchemaFile {
                 : rule.text();
     }
 
+    /** Returns the texts to store for those rules, by their targets. The line breaks of a stored JSON Schema are no reason to write it again. */
+    static Map<String, String> texts(List<Rule> rules, Map<String, String> stored) {
+        Map<String, String> texts = new TreeMap<>();
+        for (Rule rule : rules) {
+            String old = stored.get(rule.target());
+            texts.put(
+                    rule.target(),
+                    old != null && text(Rule.parse(rule.target(), old)).equals(text(rule)) ? old : rule.text());
+        }
+        return texts;
+    }
+
     /**
      * Returns the rules in the order of the file.
      *
@@ -69,7 +83,7 @@ final class SchemaFile {
     private static Rule parse(String name, Entry entry) {
         try {
             SchemaLine line = SchemaLine.parse(entry.text().toString());
-            if (line.text().equals(Differences.HIDDEN)) {
+            if (line.text().equals(Passwords.HIDDEN)) {
                 throw new IllegalArgumentException(
                         "the rule for " + line.target() + " is hidden; print the schema with --with-secrets");
             }

@@ -1,9 +1,9 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
 import dev.confab.format.ConfigFile;
 import dev.confab.format.ConfigFormat;
 import dev.confab.format.ConfigFormatException;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import dev.confab.sealing.PublicSealKey;
 import java.nio.file.Path;
@@ -75,18 +75,18 @@ final class SealCommand extends ProgramCommand {
         }
         PublicSealKey sealTo = publicKey != null
                 ? PublicSealKey.pem(publicKey)
-                : program().connection().use(this::presentKey);
+                : program().use(program().settings().url(), false, false, this::presentKey);
         Sealer sealer = new Sealer(namespace, sealTo, program().keyFiles(), program()::warn);
         Report report = values != null ? sealFile(sealer, values) : sealValue(sealer, String.valueOf(key));
         program().print(report.with("", Json.object("namespace", namespace, "keyId", sealTo.id())));
         return report.exitCode();
     }
 
-    private PublicSealKey presentKey(Confab confab) {
-        if (!ClusterCommand.isKnown(confab, namespace)) {
+    private PublicSealKey presentKey(Cluster cluster) {
+        if (cluster.isUnknown(namespace)) {
             program().warn(ClusterCommand.unknown(namespace));
         }
-        return SealingCommand.presentKey(confab, namespace);
+        return cluster.sealKey(namespace).orElseThrow(() -> new RefusedException(SealingCommand.notSealed(namespace)));
     }
 
     private Report sealValue(Sealer sealer, String name) {

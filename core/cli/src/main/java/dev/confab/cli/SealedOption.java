@@ -1,8 +1,7 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
-import dev.confab.format.ConfigFormat;
 import dev.confab.sealing.PublicSealKey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
@@ -18,13 +17,14 @@ final class SealedOption {
      *
      * @throws RefusedException if the option is given and the namespace is under no sealed prefix
      */
-    void check(Confab confab, String namespace) {
-        if (isRequired && !confab.map(namespace).isSealed()) {
+    void check(Cluster cluster, String namespace) {
+        if (isRequired && cluster.sealKey(namespace).isEmpty()) {
             throw new RefusedException("nothing was written: " + SealingCommand.notSealed(namespace));
         }
     }
 
-    static void warnOfSealedTexts(ConfabCommand program, Confab confab, String namespace, Map<String, String> values) {
+    static void warnOfSealedTexts(
+            ConfabCommand program, Cluster cluster, String namespace, Map<String, String> values) {
         List<String> keys = values.entrySet().stream()
                 .filter(entry -> PublicSealKey.idOf(entry.getValue()).isPresent())
                 .map(Map.Entry::getKey)
@@ -32,19 +32,23 @@ final class SealedOption {
         if (keys.isEmpty()) {
             return;
         }
-        if (!confab.map(namespace).isSealed()) {
+        if (cluster.sealKey(namespace).isEmpty()) {
             program.warn(namespace + " is under no sealed prefix, so applications get the sealed text of " + keys.get(0)
                     + (keys.size() > 1 ? " and " + (keys.size() - 1) + " more" : "") + " without decryption");
             return;
         }
         String text = values.getOrDefault(keys.get(0), "");
-        String ciphertext = text.substring(text.indexOf('}') + 1).replace("=", ""); // no format escapes the rest
-        confab.namespaces().stream()
-                .filter(other -> !other.equals(namespace) && confab.map(other).isSealed())
-                .filter(other ->
-                        confab.map(other).export(ConfigFormat.PROPERTIES).contains(ciphertext))
-                .findFirst()
-                .ifPresent(other -> program.warn("the sealed text of " + keys.get(0) + " is a copy from " + other
-                        + ", and opens only in the namespace that it was made for; write its plaintext instead"));
+        List<String> others = new ArrayList<>();
+        cluster.seals()
+                .keySet()
+                .forEach(prefix -> cluster.forEachNamespace(prefix, (other, contents) -> {
+                    if (!other.equals(namespace) && contents.values().containsValue(text.strip())) {
+                        others.add(other);
+                    }
+                }));
+        if (!others.isEmpty()) {
+            program.warn("the sealed text of " + keys.get(0) + " is a copy from " + others.get(0)
+                    + ", and opens only in the namespace that it was made for; write its plaintext instead");
+        }
     }
 }

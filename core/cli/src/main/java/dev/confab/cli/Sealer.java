@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import dev.confab.model.Limit;
 import dev.confab.sealing.PublicSealKey;

@@ -2,6 +2,7 @@ package dev.confab.cli;
 
 import dev.confab.Confab;
 import dev.confab.ConfigMap;
+import dev.confab.internal.json.Json;
 import dev.confab.sealing.PublicSealKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,13 +47,14 @@ final class SealingCommand extends ClusterCommand {
     }
 
     @Override
-    Report run(Confab confab) {
+    Report run(Cluster cluster) {
         Table table = new Table("PREFIX", "KEY", "SEALED", "PLAINTEXT", "ON OLD KEYS");
         List<Map<String, Object>> prefixes = new ArrayList<>();
         StringBuilder advice = new StringBuilder();
-        confab.sealedPrefixes().forEach((prefix, key) -> {
+        cluster.seals().forEach((prefix, key) -> {
             Counts counts = new Counts(key);
-            maps(confab, prefix).forEach(map -> map.toMap().values().forEach(counts::add));
+            cluster.forEachNamespace(
+                    prefix, (namespace, contents) -> contents.values().values().forEach(counts::add));
             table.row(prefix, key.id(), counts.sealed, counts.plaintext, counts.oldKeysText());
             prefixes.add(Json.object(
                     "prefix", prefix,

@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.internal.json.Json;
 import dev.confab.sealing.PublicSealKey;
 import dev.confab.sealing.SealKey;
 import java.nio.file.Path;

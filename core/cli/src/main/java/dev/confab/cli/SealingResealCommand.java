@@ -4,6 +4,7 @@ import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.ResealResult;
 import dev.confab.Sealing;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.NoQuorumException;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
         name = "reseal",
         description = "Encrypts the present values of a prefix to its present key. Exits with 1 if some are left.",
         footer = {"", "Example:", "  confab sealing reseal prod/acme --key-file old.key"})
-final class SealingResealCommand extends WriteCommand {
+final class SealingResealCommand extends AdminCommand {
 
     @Parameters(paramLabel = "PREFIX", description = "As sealing lists it, or a namespace below it.")
     private String prefix = "";

@@ -4,6 +4,7 @@ import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.SealResult;
 import dev.confab.Sealing;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import dev.confab.sealing.PublicSealKey;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "  openssl genpkey -algorithm X25519 -out acme.key; openssl pkey -in acme.key -pubout -out acme.pub",
             "  confab sealing set prod/acme acme.pub"
         })
-final class SealingSetCommand extends WriteCommand {
+final class SealingSetCommand extends AdminCommand {
 
     @Parameters(index = "0", paramLabel = "PREFIX", description = "A namespace, and all below it.")
     private String prefix = "";

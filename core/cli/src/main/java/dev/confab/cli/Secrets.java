@@ -1,6 +1,6 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Passwords;
 import dev.confab.internal.text.SecretNames;
 import dev.confab.sealing.PublicSealKey;
@@ -19,8 +19,8 @@ enum Secrets {
     /** What text output has in place of a value that the command cannot decrypt. */
     static final String SEALED = "<sealed>";
 
-    static Secrets of(Confab confab, String namespace) {
-        return confab.map(namespace).isSealed() ? ALL : GUESSED;
+    static Secrets of(boolean isSealed) {
+        return isSealed ? ALL : GUESSED;
     }
 
     /** Whether the value is ciphertext. */

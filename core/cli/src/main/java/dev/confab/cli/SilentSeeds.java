@@ -1,7 +1,7 @@
 package dev.confab.cli;
 
-import dev.confab.PeerStatus;
 import dev.confab.gossip.wire.Address;
+import dev.confab.internal.json.JsonObject;
 import java.net.InetSocketAddress;
 import java.util.List;
 
@@ -10,18 +10,19 @@ final class SilentSeeds {
 
     private SilentSeeds() {}
 
-    /** Returns them as they are written. May ask the resolver. */
-    static List<String> of(List<String> seeds, List<PeerStatus> nodes) {
+    /** Returns them as they are written. Takes the nodes of a status. May ask the resolver. */
+    static List<String> of(List<String> seeds, List<JsonObject> nodes) {
         return seeds.stream()
-                .filter(seed -> nodes.stream().noneMatch(node -> isSame(seed, node)))
+                .filter(seed ->
+                        nodes.stream().noneMatch(node -> !node.text("state").equals("silent") && isSame(seed, node)))
                 .toList();
     }
 
-    private static boolean isSame(String seed, PeerStatus node) {
+    private static boolean isSame(String seed, JsonObject node) {
         int equals = seed.indexOf('=');
         return equals < 0
-                ? place(seed).equals(place(node.address()))
-                : seed.substring(0, equals).equals(node.node());
+                ? place(seed).equals(place(node.text("address")))
+                : seed.substring(0, equals).equals(node.text("node"));
     }
 
     private static InetSocketAddress place(String text) {

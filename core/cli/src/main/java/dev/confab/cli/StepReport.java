@@ -1,37 +1,36 @@
 package dev.confab.cli;
 
-import dev.confab.RolloutControl;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
-import dev.confab.rollout.Evidence;
 import dev.confab.rollout.RolloutPhase;
-import dev.confab.rollout.RolloutStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the nodes of a rollout's step made of its candidates. Immutable.
  *
  * @param isReached whether the evidence is of the awaited step, or of a later one
  */
-record StepReport(RolloutStatus rollout, boolean isReached, Evidence evidence) {
-
-    private static final Duration ASK_AGAIN = Duration.ofMillis(200);
+record StepReport(JsonObject rollout, boolean isReached, JsonObject evidence) {
+    private static final String ASK_AGAIN = "200ms";
 
     /** Waits until the nodes of that step have applied the candidates, one is unwell, the rollout has ended, or the time is over. */
-    static StepReport await(RolloutControl rollout, int step, Duration atMost) {
+    static StepReport await(Cluster cluster, String id, long step, Duration atMost) {
         long untilNanos = System.nanoTime() + atMost.toNanos();
-        while (true) {
-            boolean isReached = rollout.status().step() >= step;
-            Evidence evidence = ClusterCommand.await(rollout.evidence());
-            StepReport report = new StepReport(rollout.status(), isReached, evidence);
+        ApiRequest status = ApiRequest.get("rollouts", id);
+        for (JsonObject before = cluster.send(status); ; before = cluster.send(status.with("wait", ASK_AGAIN))) {
+            JsonObject evidence = cluster.send(ApiRequest.get("rollouts", id, "evidence"));
+            StepReport report = new StepReport(cluster.send(status), before.number("step") >= step, evidence);
             if (report.exitCode() != ExitCode.NO_QUORUM || System.nanoTime() - untilNanos >= 0) {
                 return report;
             }
-            ClusterCommand.await(rollout.awaitEnd(ASK_AGAIN));
         }
     }
 
@@ -41,30 +40,35 @@ record StepReport(RolloutStatus rollout, boolean isReached, Evidence evidence) {
     }
 
     private int exitCode() {
-        if (rollout.phase() == RolloutPhase.ABORTED || !evidence.unwell().isEmpty()) {
+        RolloutPhase phase = RolloutCommand.phase(rollout);
+        if (phase == RolloutPhase.ABORTED || !evidence.textsByName("unwell").isEmpty()) {
             return ExitCode.REFUSED;
         }
-        boolean isApplied = isReached && !evidence.well().isEmpty() && missing().isEmpty();
-        return isApplied || rollout.phase() == RolloutPhase.PROMOTED ? ExitCode.DONE : ExitCode.NO_QUORUM;
+        boolean isApplied = isReached && !well().isEmpty() && missing().isEmpty();
+        return isApplied || phase == RolloutPhase.PROMOTED ? ExitCode.DONE : ExitCode.NO_QUORUM;
+    }
+
+    private Set<String> well() {
+        return evidence.textsByName("wellMillis").keySet();
     }
 
     private List<String> missing() {
-        List<String> nodes = new ArrayList<>(evidence.pending());
-        nodes.addAll(evidence.silent());
-        return nodes;
+        return Stream.concat(evidence.texts("pending").stream(), evidence.texts("silent").stream())
+                .toList();
     }
 
     private String complaint() {
         List<String> lines = new ArrayList<>();
-        evidence.unwell().forEach((node, fault) -> lines.add(node + " is unwell, so the leader aborts it: " + fault));
-        if (!rollout.phase().isOpen()) {
-            lines.add("rollout " + rollout.id() + " was " + rollout.phase() + ": " + rollout.note());
+        evidence.textsByName("unwell")
+                .forEach((node, fault) -> lines.add(node + " is unwell, so the leader aborts it: " + fault));
+        if (!RolloutCommand.phase(rollout).isOpen()) {
+            lines.add("rollout " + rollout.text("id") + " was " + rollout.text("phase") + ": " + rollout.text("note"));
         } else if (exitCode() == ExitCode.DONE) {
-            int nodes = evidence.well().size();
+            int nodes = well().size();
             lines.add("applied by " + nodes + " of " + nodes + (nodes == 1 ? " node" : " nodes"));
         } else if (exitCode() == ExitCode.NO_QUORUM) {
             String by = missing().isEmpty() ? "" : " by " + String.join(", ", missing());
-            lines.add("the step is not applied yet" + by + "; see confab rollout show " + rollout.id());
+            lines.add("the step is not applied yet" + by + "; see confab rollout show " + rollout.text("id"));
         }
         return lines.stream()
                 .map(line -> Escapes.line(Passwords.masked(line)) + "\n")
@@ -73,11 +77,17 @@ record StepReport(RolloutStatus rollout, boolean isReached, Evidence evidence) {
 
     private Map<String, Object> json() {
         return Json.object(
-                "phase", rollout.phase().toString(),
-                "note", rollout.note(),
-                "applied", evidence.well().keySet(),
-                "rejecting", evidence.unwell(),
-                "pending", evidence.pending(),
-                "silent", evidence.silent());
+                "phase",
+                rollout.text("phase"),
+                "note",
+                rollout.text("note"),
+                "applied",
+                well(),
+                "rejecting",
+                evidence.object("unwell"),
+                "pending",
+                evidence.texts("pending"),
+                "silent",
+                evidence.texts("silent"));
     }
 }

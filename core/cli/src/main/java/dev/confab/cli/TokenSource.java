@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -17,6 +18,7 @@ final class TokenSource {
     static final int FILE_BYTES_MAX = Credential.TOKEN_CHARS_MAX + 1024;
 
     private static final String FILE = "token-file";
+    private static final String COMMAND = "token-command";
     private static final String VARIABLE = "CONFAB_TOKEN";
 
     /** Every JWT begins with a JSON object in base64url. */
@@ -39,12 +41,34 @@ final class TokenSource {
         return credential;
     }
 
+    /** As {@link #find}, for a URL, which always needs one. */
+    static Credential require(ConnectionSettings settings) {
+        return read(settings)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "--url needs a token: give --token-file FILE, CONFAB_TOKEN or --token-command COMMAND"));
+    }
+
+    /** Whether the token comes from a command, which may print another if it is run again. */
+    static boolean isCommand(ConnectionSettings settings) {
+        return settings.firstGiven("token", FILE, COMMAND).contains(COMMAND);
+    }
+
     /** Returns the text without tokens, for an error that quotes an argument which the user may have mixed up. */
     static String masked(String text) {
         return JWT.matcher(text).replaceAll("<token>");
     }
 
     private static Optional<Credential> read(ConnectionSettings settings) {
+        if (isCommand(settings)) {
+            if (settings.firstGiven("token", FILE, COMMAND).size() > 1) {
+                throw new IllegalArgumentException(
+                        "a token command and a token or its file are both given; leave out one");
+            }
+            TokenCommand command =
+                    new TokenCommand(settings.findEvenIfBlank(COMMAND).orElseThrow(), InstantSource.system());
+            var unused = command.get(); // its errors come before anything is sent
+            return Optional.of(Credential.jwt(command));
+        }
         String token = settings.environment().get(VARIABLE);
         if (token != null && settings.findSaid(FILE).isEmpty()) {
             if (settings.environment().containsKey("CONFAB_TOKEN_FILE")) {

@@ -2,11 +2,12 @@ package dev.confab.cli;
 
 import dev.confab.Author;
 import dev.confab.Confab;
+import dev.confab.internal.json.Json;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Parameters;
 
 /** A command that concerns the vote of one node. */
-abstract class VoterCommand extends WriteCommand {
+abstract class VoterCommand extends AdminCommand {
 
     @Parameters(paramLabel = "NODE", description = "Its name, as status shows it.")
     private String node = "";

@@ -1,15 +1,10 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
-import dev.confab.RolloutControl;
-import dev.confab.model.Outcome;
-import dev.confab.rollout.Adoption;
-import dev.confab.rollout.PendingRestarts;
+import dev.confab.internal.api.Problem;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Stack;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.ITypeConverter;
@@ -48,7 +43,7 @@ final class WaitOption {
         }
     }
 
-    /** Refuses before the write what {@link Confab#awaitApplied} would refuse after it. */
+    /** Refuses before the write a time that nobody means. */
     static final class BoundedTime implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {
@@ -64,43 +59,43 @@ final class WaitOption {
         return atMost != null;
     }
 
+    /** A step of the rollout with that id. */
+    record AwaitedStep(String id, long step) {}
+
     /** Reports a write; with {@code --wait}, also what the nodes made of it. */
-    Report report(Confab confab, ConfabCommand program, Written written) {
-        Report report = Report.of(confab, written.namespaces(), written.outcome());
+    Report report(Cluster cluster, ConfabCommand program, Written written) {
         Duration time = atMost;
-        if (time == null || written.outcome() instanceof Outcome.Conflict) {
-            return report;
-        }
-        List<CompletableFuture<Adoption>> asked = written.revisions(confab).stream()
-                .map(revision -> confab.awaitApplied(revision, 1, time))
-                .toList();
-        if (asked.isEmpty()) {
-            return report;
-        }
-        Report rest = printEarly(program, report);
-        List<Adoption> adoptions = asked.stream().map(ClusterCommand::await).toList();
-        List<PendingRestarts.Key> restarts = ClusterCommand.await(confab.pendingRestarts()).keys().stream()
-                .filter(key -> written.namespaces().contains(key.namespace()))
-                .toList();
-        return AdoptionReport.of(adoptions, restarts).after(rest);
+        return time == null || written.answer().texts("setBy").isEmpty()
+                ? written.report()
+                : after(
+                        program,
+                        written.report(),
+                        rest -> AdoptionReport.await(cluster, written, time).after(rest));
     }
 
     /** Reports a write that asked for that step of a rollout; with {@code --wait}, also what its nodes made of the candidates. */
-    Report reportStep(ConfabCommand program, Report report, RolloutControl rollout, int step) {
+    Report reportStep(Cluster cluster, ConfabCommand program, Report report, AwaitedStep awaited) {
         Duration time = atMost;
-        if (time == null) {
-            return report;
-        }
-        Report rest = printEarly(program, report);
-        return StepReport.await(rollout, step, time).after(rest);
+        return time == null
+                ? report
+                : after(
+                        program,
+                        report,
+                        rest -> StepReport.await(cluster, awaited.id(), awaited.step(), time)
+                                .after(rest));
     }
 
-    /** Whoever interrupts the wait must know that it is written. Returns what is left to print. */
-    private static Report printEarly(ConfabCommand program, Report report) {
-        if (program.isJson()) {
-            return report;
+    /** Whoever interrupts the wait, or loses the node during it, must know that it is written. */
+    private static Report after(ConfabCommand program, Report write, UnaryOperator<Report> wait) {
+        Report rest = program.isJson() ? write : Report.NOTHING;
+        if (!program.isJson()) {
+            program.print(write);
         }
-        program.print(report);
-        return Report.NOTHING;
+        try {
+            return wait.apply(rest);
+        } catch (Problem e) {
+            program.complain("the change is stored, but the nodes could not be asked: " + Failure.text(e));
+            return new Report(ExitCode.NO_QUORUM, rest.text(), rest.complaint(), rest.json());
+        }
     }
 }

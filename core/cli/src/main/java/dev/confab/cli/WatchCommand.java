@@ -1,17 +1,17 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
+import dev.confab.internal.api.Problem;
+import dev.confab.internal.http.Response;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
-import dev.confab.watch.KeyChange;
-import dev.confab.watch.Watch;
-import dev.confab.watch.WatchEvent;
-import java.io.PrintStream;
-import java.time.temporal.ChronoUnit;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,7 +23,11 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Example:", "  confab watch prod/acme/orders"})
 final class WatchCommand extends ClusterCommand {
 
-    private static final int FIRST_CHECK_SECONDS = 5;
+    /** A node that has just joined is degraded until its view is confirmed, which is no loss. */
+    private static final Duration SETTLING = Duration.ofSeconds(5);
+
+    private static final Duration WAIT = Duration.ofSeconds(20);
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     @Parameters(index = "0", paramLabel = "NAMESPACE")
     private String namespace = "";
@@ -34,63 +38,113 @@ final class WatchCommand extends ClusterCommand {
     @Option(names = "--count", paramLabel = "N", description = "End after so many changes.")
     private int count = Integer.MAX_VALUE;
 
-    private final CompletableFuture<Void> end = new CompletableFuture<>();
+    /** The stored values that it has seen, for when the node gives the complete state in place of commits. */
+    private final Map<String, String> values = new HashMap<>();
+
+    /** It warns itself, once it hears of changes. */
+    @Override
+    List<String> namespaces() {
+        return List.of();
+    }
 
     @Override
-    Report run(Confab confab) {
-        Watch watch = key == null ? Watch.namespace() : Watch.key(key);
-        confab.map(namespace)
-                .listen(
-                        watch,
-                        event -> event.changes().forEach(change -> tell(event, change, Secrets.of(confab, namespace))));
-        followConnection(confab);
-        end.join();
+    Report run(Cluster cluster) {
+        count = count > 0 ? count : Integer.MAX_VALUE;
+        ApiRequest changes = ApiRequest.in("GET", "changes", namespace).withText("key", key);
+        JsonObject answer = cluster.send(changes);
+        values.putAll(answer.objects("events").get(0).textsByName("values"));
+        if (cluster.isUnknown(namespace)) {
+            program().warn(unknown(namespace));
+        }
+        ConnectionNotices notices = new ConnectionNotices(program()::complain);
+        long settledNanos = System.nanoTime() + SETTLING.toNanos();
+        while (!isOver()) {
+            Duration wait = System.nanoTime() - settledNanos < 0 ? SETTLING : WAIT;
+            Response response =
+                    poll(cluster, changes.with("after", answer.text("position")).with("wait", wait));
+            if (response == null) {
+                notices.onConnection(ConnectionNotices.UNREACHED);
+                continue;
+            }
+            if (System.nanoTime() - settledNanos >= 0
+                    || "ready".equals(response.headers().get("Confab-Connection"))) {
+                notices.onConnection(response.headers().getOrDefault("Confab-Connection", ""));
+            }
+            answer = JsonObject.parse(response.text());
+            for (JsonObject event : answer.objects("events")) {
+                print(event, Secrets.of(answer.is("sealed")));
+            }
+        }
         return Report.NOTHING;
     }
 
-    /** A node that has just joined is degraded for a moment. If it loses the cluster then, it stays so, and no event says it. */
-    private void followConnection(Confab confab) {
-        ConnectionNotices notices = new ConnectionNotices(program()::complain);
-        confab.listenToConnection(notices::onEvent);
+    /** Returns null, after a pause, if the node cannot be asked now. */
+    private static @Nullable Response poll(Cluster cluster, ApiRequest request) {
         try {
-            end.get(FIRST_CHECK_SECONDS, TimeUnit.SECONDS);
-        } catch (TimeoutException e) {
-            synchronized (notices) { // no event may come between the reading and the notice
-                notices.onConnection(confab.connection());
+            return cluster.exchange(request);
+        } catch (Problem e) {
+            if (e.type() != Problem.Type.UNAVAILABLE) {
+                throw e;
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
+            LockSupport.parkNanos(RETRY_AFTER.toNanos());
+            return null;
         }
     }
 
-    private void tell(WatchEvent event, KeyChange change, Secrets secrets) {
-        if (end.isDone()) {
-            return;
-        }
-        PrintStream out = program().console().out();
-        out.print(
-                (program().isJson() ? Json.write(json(event, change, secrets)) : line(event, change, secrets)) + "\n");
-        if (--count == 0 || out.checkError()) { // nobody reads any more
-            end.complete(null);
+    /** It also ends if nobody reads its output any more. */
+    private boolean isOver() {
+        return count <= 0
+                || program().console().out().checkError()
+                || Thread.currentThread().isInterrupted();
+    }
+
+    private void print(JsonObject event, Secrets secrets) {
+        for (KeyStep stored : event.has("values")
+                ? differences(event.textsByName("values"))
+                : event.objects("changes").stream().map(KeyStep::of).toList()) {
+            values.compute(stored.key(), (same, old) -> stored.after().orElse(null));
+            if (!isOver()) {
+                KeyStep step = stored.opened(namespace, secrets, program());
+                program()
+                        .console()
+                        .out()
+                        .print((program().isJson()
+                                        ? Json.write(json(event, step, secrets))
+                                        : line(event, step, secrets))
+                                + "\n");
+                count--;
+            }
         }
     }
 
-    private static String line(WatchEvent event, KeyChange change, Secrets secrets) {
-        String reason = event.reason().isEmpty() ? "" : " (" + event.reason() + ")";
-        return Escapes.cell(event.revision() + " " + event.time().truncatedTo(ChronoUnit.SECONDS) + " "
-                + event.author() + " " + secrets.sentence(change.key(), change.oldValue(), change.newValue())
+    private List<KeyStep> differences(Map<String, String> now) {
+        return Stream.concat(values.keySet().stream(), now.keySet().stream())
+                .distinct()
+                .sorted()
+                .map(name ->
+                        new KeyStep(name, Optional.ofNullable(values.get(name)), Optional.ofNullable(now.get(name))))
+                .filter(step -> !step.before().equals(step.after()))
+                .toList();
+    }
+
+    private static String line(JsonObject event, KeyStep step, Secrets secrets) {
+        String reason = event.findText("reason")
+                .filter(text -> !text.isEmpty())
+                .map(text -> " (" + text + ")")
+                .orElse("");
+        return Escapes.cell(event.number("revision") + " " + HistoryCommand.second(event) + " "
+                + event.findText("author").orElse("") + " " + secrets.sentence(step.key(), step.before(), step.after())
                 + reason);
     }
 
-    private static Map<String, Object> json(WatchEvent event, KeyChange change, Secrets secrets) {
-        Map<String, Object> json = Json.object(
-                "revision", event.revision(),
-                "time", event.time(),
-                "author", event.author(),
-                "reason", event.reason());
-        json.putAll(secrets.change(change.key(), change.oldValue(), change.newValue()));
+    private static Map<String, Object> json(JsonObject event, KeyStep step, Secrets secrets) {
+        Map<String, Object> json = event.select("revision", "time");
+        json.putAll(Json.object(
+                "author",
+                event.findText("author").orElse(""),
+                "reason",
+                event.findText("reason").orElse("")));
+        json.putAll(secrets.change(step.key(), step.before(), step.after()));
         return json;
     }
 }

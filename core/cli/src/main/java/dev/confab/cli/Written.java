@@ -1,43 +1,41 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
+import dev.confab.access.Grant;
+import dev.confab.internal.api.Problem;
+import dev.confab.internal.json.JsonObject;
+import dev.confab.model.Condition;
 import dev.confab.model.Outcome;
-import dev.confab.model.VersionedValue;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A write that was decided. Immutable.
  *
- * @param keys those that the command named, changed or not
+ * @param answer of the operation; empty for a conflict
  */
-record Written(Collection<String> namespaces, Collection<String> keys, Outcome outcome) {
-
-    /** Each revision takes one question to all nodes, and a node allows a hundred at a time. */
-    static final int REVISIONS_MAX = 50;
-
-    static Written keys(String namespace, Collection<String> keys, Outcome outcome) {
-        return new Written(List.of(namespace), keys, outcome);
+record Written(Collection<String> namespaces, Outcome outcome, RolloutNotices rollouts, JsonObject answer) {
+    static Written of(Collection<String> namespaces, JsonObject answer) {
+        long revision = answer.number("revision");
+        Outcome outcome = answer.text("outcome").equals("committed")
+                ? new Outcome.Committed(revision, true)
+                : new Outcome.Unchanged(revision);
+        return new Written(namespaces, outcome, RolloutNotices.of("this aborted", answer), answer);
     }
 
-    static Written in(Collection<String> namespaces, Outcome outcome) {
-        return new Written(namespaces, List.of(), outcome);
+    /** Commands do not say which condition has failed. */
+    static Written conflict(Cluster cluster, Collection<String> namespaces, long revision) {
+        Outcome outcome = new Outcome.Conflict(revision, new Condition.Unchanged(Grant.EVERYTHING, 0), revision);
+        return new Written(namespaces, outcome, RolloutNotices.of(cluster, namespaces), JsonObject.parse("{}"));
     }
 
-    /** Its commit and the commits that set its keys, newest first: a repeated import changes nothing, and may still be rejected. */
-    List<Long> revisions(Confab confab) {
-        Stream<Long> own = outcome instanceof Outcome.Committed ? Stream.of(outcome.revision()) : Stream.empty();
-        Stream<Long> earlier = namespaces.stream()
-                .map(confab::map)
-                .flatMap(map -> keys.stream().flatMap(key -> map.versioned(key).stream()))
-                .map(VersionedValue::revision)
-                .filter(revision -> revision <= outcome.revision());
-        return Stream.concat(own, earlier)
-                .distinct()
-                .sorted(Comparator.reverseOrder())
-                .limit(REVISIONS_MAX)
-                .toList();
+    static boolean isConflict(Problem problem) {
+        return problem.type() == Problem.Type.CONFLICT || problem.type() == Problem.Type.PRECONDITION_FAILED;
+    }
+
+    boolean isConflict() {
+        return outcome instanceof Outcome.Conflict;
+    }
+
+    Report report() {
+        return Report.of(outcome).with(rollouts);
     }
 }

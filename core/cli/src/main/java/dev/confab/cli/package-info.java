@@ -1,6 +1,6 @@
 /**
- * The command line: each command joins the cluster as a follower without a disk, does one thing through the API and leaves. Read {@link
- * dev.confab.cli.ConfabCommand} first, then {@link dev.confab.cli.ClusterCommand}, which all commands are.
+ * The command line. Most commands are clients of the HTTP API's operations, which run on another node, or on one that the command starts for a
+ * moment. Read {@link dev.confab.cli.ConfabCommand} first, then {@link dev.confab.cli.ClusterCommand} and {@link dev.confab.cli.Cluster}.
  */
 @NullMarked
 package dev.confab.cli;

@@ -41,8 +41,9 @@ final class AccessCommandsTest {
     private static final String CLI = "cli.acme.example";
 
     /** The commands that send no write: all others must be in {@link #shouldCarryTheTokenInEveryCommandThatWrites}. */
-    private static final String READING = "get,explain,find,export,history,diff,rollout,rollout show,schema,pending,"
-            + "watch,status,backup,restore,recover,node,access,access explain,access denials,access whoami,seal,sealing,sealing id";
+    private static final String READING =
+            "get,explain,find,export,plan,history,diff,rollout,rollout show,schema,pending,"
+                    + "watch,status,backup,restore,recover,node,access,access explain,access denials,access whoami,seal,sealing,sealing id";
 
     @TempDir
     static Path home;
@@ -111,6 +112,10 @@ final class AccessCommandsTest {
         voter.sealing("all/sealed").to(TestSealKey.generate().publicKey()).join();
         writing.putAll(Map.of("sealing set", "all/sealed ~/a.pub --yes", "sealing reseal", "all/sealed --yes"));
 
+        Files.writeString(Files.createDirectories(home.resolve("config")).resolve("all.properties"), "a=2");
+        run(admin(), "plan ~/config --out ~/plan.json");
+        writing.put("apply", "~/plan.json");
+
         // then
         Console console = Console.ofProcess();
         assertThat(commands(CommandTree.of(new ConfabCommand(console, Map.of()), console, List.of())))
@@ -171,11 +176,15 @@ final class AccessCommandsTest {
     }
 
     @Test
-    void shouldNotClaimThatADryRunIsAllowed() throws IOException {
+    void shouldCheckTheGrantsOfADryRun() throws IOException {
         Files.writeString(home.resolve("dry.properties"), "a=2");
         String line = "import dry ~/dry.properties --dry-run --json";
 
-        assertThat(run(user("nobody"), line).out()).contains("\"accepted\":true", "\"mayBeDenied\":true");
+        assertThat(run(user("nobody"), line).out())
+                .contains("\"accepted\":false", "confab access grant user:nobody dry WRITE");
+        Map<String, String> withoutVoters = new HashMap<>(certificate(CLI));
+        withoutVoters.remove("CONFAB_TLS_VOTERS");
+        assertThat(run(withoutVoters, line).out()).contains("\"accepted\":true", "\"mayBeDenied\":true");
         assertThat(run(certificate(CLI), line).out())
                 .contains("\"accepted\":false", "confab access grant cert:cli.acme.example dry WRITE");
     }

@@ -19,6 +19,8 @@ class HelpTest {
                 "remove",
                 "import",
                 "export",
+                "plan",
+                "apply",
                 "history",
                 "diff",
                 "rollback",

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.ClassTemplate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Reading and writing single keys. */
 @Tag("cluster")
+@ClassTemplate
 final class KeyCommandsTest {
 
     @RegisterExtension
@@ -166,8 +168,8 @@ final class KeyCommandsTest {
         assertThat(shop.map("put/one").get("timeout")).contains("300ms");
         assertThat(shop.map("put/one").history(HistoryRange.last(1)).commits())
                 .singleElement()
-                .matches(commit ->
-                        commit.author().equals("bob") && commit.reason().equals("OPS-77"));
+                .matches(commit -> commit.author().equals(shop.author("bob"))
+                        && commit.reason().equals("OPS-77"));
     }
 
     @Test

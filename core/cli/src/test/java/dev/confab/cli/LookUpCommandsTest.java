@@ -3,24 +3,27 @@ package dev.confab.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.cli.ShopCluster.Ended;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.ClassTemplate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The commands explain and find. */
 @Tag("cluster")
+@ClassTemplate
 final class LookUpCommandsTest {
 
     @RegisterExtension
     static final ShopCluster shop = new ShopCluster();
 
-    @BeforeAll
-    static void write() {
+    @BeforeEach
+    void write() {
         shop.node()
                 .transaction()
                 .as("alice")
                 .because("OPS-1")
+                .onlyIfChanged()
                 .put("look", "pool.max-size", "10")
                 .put("look", "hosts[1]", "b")
                 .put("look", "db.password", "hunter2")

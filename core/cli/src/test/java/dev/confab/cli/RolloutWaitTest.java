@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.settings.Setting;
+import org.junit.jupiter.api.ClassTemplate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** With {@code --wait} the writer learns what the nodes of a rollout's step made of the candidates. */
 @Tag("cluster")
 @Tag("slow")
+@ClassTemplate
 final class RolloutWaitTest {
 
     @RegisterExtension

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.ClassTemplate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Under a sealed prefix, only {@code get} of one key prints a value, and only with the private key. */
 @Tag("cluster")
 @Tag("slow")
+@ClassTemplate
 final class SealingCommandsTest {
 
     @RegisterExtension
@@ -68,9 +70,11 @@ final class SealingCommandsTest {
         assertThat(ShopCluster.run("", false, environment, "get", "sealed-get", "url"))
                 .isEqualTo(new Ended(0, "s3cret\n", ""));
         assertThat(run("get sealed-get moved --key-file ~/a.key").err()).contains("is damaged");
-        Ended wrong = run("--key-file ~/b.key get sealed-get url --key-file ~/a.key");
-        assertThat(wrong.err()).contains("b.key fits no sealed prefix");
-        assertThat(wrong.exitCode()).isEqualTo(2);
+        if (!shop.isThroughUrl()) { // a token need not see every prefix, so a key that fits none is no error there
+            Ended wrong = run("--key-file ~/b.key get sealed-get url --key-file ~/a.key");
+            assertThat(wrong.err()).contains("b.key fits no sealed prefix");
+            assertThat(wrong.exitCode()).isEqualTo(2);
+        }
     }
 
     @Test
@@ -177,7 +181,9 @@ final class SealingCommandsTest {
         shop.map("rotate/a").put("url", "other").join();
         String rollback = "rollback rotate/a --to " + beforeRotation;
         assertThat(output(rollback)).contains(key.key().id(), "--key-file").doesNotContain("unseal(", "this node");
-        assertThat(output(rollback + " --key-file ~/a.key"))
+        assertThat(output(rollback).contains("only as a member")).isEqualTo(shop.isThroughUrl());
+        assertThat(ShopCluster.run("", false, shop.memberEnvironment(), line(rollback + " --key-file ~/a.key"))
+                        .out())
                 .as("only the history has that key")
                 .contains("committed");
         assertThat(output("get rotate/a url --key-file ~/b.key")).isEqualTo("s3cret\n");
@@ -241,10 +247,10 @@ final class SealingCommandsTest {
     void shouldExitWithOneIfAReaderCannotDecryptTheValueItWaitsFor() {
         sealed("sealed-wait").put("url", "s3cret").join();
         try (Confab reader = Confab.start(ConfabOptions.builder()
-                .cluster("shop")
+                .cluster(shop.name())
                 .node("reader")
                 .listen("127.0.0.1:0")
-                .seeds(List.of(shop.environment().get("CONFAB_SEEDS").split(",", -1)))
+                .seeds(shop.seeds())
                 .unseal("sealed-wait", key.key())
                 .build())) {
             reader.awaitReady(ShopCluster.PATIENCE);

@@ -3,6 +3,9 @@ package dev.confab.cli;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.ConfigMap;
+import dev.confab.access.Grant;
+import dev.confab.access.Right;
+import dev.confab.http.HttpApi;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,29 +23,41 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
+import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ClassTemplateInvocationContext;
+import org.junit.jupiter.api.extension.ClassTemplateInvocationContextProvider;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
-/** Three nodes on loopback in this JVM, one cluster for all test classes, and the commands that are run against it. */
-final class ShopCluster implements BeforeAllCallback {
+/** Three nodes on loopback in this JVM, one cluster for all test classes, and the commands that are run against it. A class with
+ * {@code @ClassTemplate} runs twice: with commands that are members, and through a URL of a second cluster.
+ */
+final class ShopCluster implements BeforeAllCallback, ClassTemplateInvocationContextProvider {
 
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
+    private static final String LOGIN = System.getProperty("user.name");
+    private static final Pattern FOR_MEMBERS = Pattern.compile("sealing (set|reseal) .*|backup .*");
+
     private Nodes nodes;
+    private boolean isThroughUrl;
 
     /** What came of a command. Immutable. */
     record Ended(int exitCode, String out, String err) {}
 
     /** The nodes themselves, closed by JUnit when all tests are over. */
-    record Nodes(Path home, List<String> addresses, List<Confab> all) implements AutoCloseable {
+    record Nodes(Path home, List<String> addresses, List<String> apis, List<Confab> all) implements AutoCloseable {
 
         static Nodes start(int count) {
             try {
                 Path home = Files.createTempDirectory("confab-cli");
-                List<String> addresses = freeAddresses(count);
-                Nodes nodes = new Nodes(home, addresses, new ArrayList<>());
+                List<String> free = freeAddresses(2 * count);
+                Files.writeString(home.resolve("token"), UUID.randomUUID().toString());
+                Nodes nodes =
+                        new Nodes(home, free.subList(0, count), free.subList(count, 2 * count), new ArrayList<>());
                 for (int i = 0; i < count; i++) {
                     nodes.startNode(i);
                 }
@@ -53,14 +68,21 @@ final class ShopCluster implements BeforeAllCallback {
             }
         }
 
+        /** Each has its own, since a cluster still calls the ports of commands that have left, which another may have by then. */
+        String name() {
+            return "shop-" + Integer.toHexString(home.hashCode());
+        }
+
         /** Starts the node of that address, also again after it was closed. */
         Confab startNode(int index) {
             String name = "orders-" + (index + 1);
             Confab node = Confab.start(ConfabOptions.builder()
-                    .cluster("shop")
+                    .cluster(name())
                     .node(name)
                     .listen(addresses.get(index))
                     .seeds(addresses)
+                    .httpApi(HttpApi.on(apis.get(index))
+                            .token(LOGIN, home.resolve("token"), Right.SCHEMA, Grant.EVERYTHING))
                     .dataDirectory(home.resolve(name))
                     .electionTimeout(Duration.ofSeconds(2)) // a busy machine is no reason to elect another leader
                     .build());
@@ -85,7 +107,18 @@ final class ShopCluster implements BeforeAllCallback {
         /** How the command line finds them. */
         Map<String, String> environment() {
             return Map.of(
-                    "CONFAB_CLUSTER", "shop", "CONFAB_SEEDS", String.join(",", addresses), "HOME", home.toString());
+                    "CONFAB_CLUSTER", name(), "CONFAB_SEEDS", String.join(",", addresses), "HOME", home.toString());
+        }
+
+        /** How the command line reaches the first of them without joining. */
+        Map<String, String> urlEnvironment() {
+            return Map.of(
+                    "CONFAB_URL",
+                    "http://" + apis.get(0),
+                    "CONFAB_TOKEN_FILE",
+                    home.resolve("token").toString(),
+                    "HOME",
+                    home.toString());
         }
 
         @Override
@@ -101,9 +134,55 @@ final class ShopCluster implements BeforeAllCallback {
 
     @Override
     public void beforeAll(ExtensionContext context) {
+        use(context, false);
+    }
+
+    @Override
+    public boolean supportsClassTemplate(ExtensionContext context) {
+        return true;
+    }
+
+    @Override
+    public Stream<ClassTemplateInvocationContext> provideClassTemplateInvocationContexts(ExtensionContext context) {
+        return Stream.of(false, true).map(throughUrl -> new ClassTemplateInvocationContext() {
+            @Override
+            public String getDisplayName(int index) {
+                return throughUrl ? "through a URL" : "as a member";
+            }
+
+            @Override
+            public void prepareInvocation(ExtensionContext invocation) {
+                use(invocation, throughUrl);
+            }
+        });
+    }
+
+    private void use(ExtensionContext context, boolean throughUrl) {
+        isThroughUrl = throughUrl;
         nodes = context.getRoot()
                 .getStore(Namespace.GLOBAL)
-                .getOrComputeIfAbsent(Nodes.class, type -> Nodes.start(3), Nodes.class);
+                .getOrComputeIfAbsent(List.of(Nodes.class, throughUrl), key -> Nodes.start(3), Nodes.class);
+    }
+
+    boolean isThroughUrl() {
+        return isThroughUrl;
+    }
+
+    /** The author that the history has for {@code --as name}. */
+    String author(String name) {
+        return isThroughUrl ? name + " (via " + LOGIN + ")" : name;
+    }
+
+    String name() {
+        return nodes.name();
+    }
+
+    Map<String, String> memberEnvironment() {
+        return nodes.environment();
+    }
+
+    List<String> seeds() {
+        return nodes.addresses();
     }
 
     /** A namespace as the first node has it. */
@@ -115,28 +194,30 @@ final class ShopCluster implements BeforeAllCallback {
         return nodes.all().get(0);
     }
 
-    Map<String, String> environment() {
-        return nodes.environment();
+    Map<String, String> environment(String... arguments) {
+        return isThroughUrl && !FOR_MEMBERS.matcher(String.join(" ", arguments)).matches()
+                ? nodes.urlEnvironment()
+                : nodes.environment();
     }
 
     /** Runs a command as from a script. */
     Ended run(String... arguments) {
-        return run("", false, environment(), arguments);
+        return run("", false, environment(arguments), arguments);
     }
 
     /** Runs a command on a terminal on which somebody types that. */
     Ended type(String typed, String... arguments) {
-        return run(typed, true, environment(), arguments);
+        return run(typed, true, environment(arguments), arguments);
     }
 
     /** Runs a command to which that is piped. */
     Ended pipe(String piped, String... arguments) {
-        return run(piped, false, environment(), arguments);
+        return run(piped, false, environment(arguments), arguments);
     }
 
     /** Runs a command on a terminal, and answers its question with yes after that has happened. */
     Ended agreeAfter(Runnable meanwhile, String... arguments) {
-        return agreeAfter(meanwhile, environment(), arguments);
+        return agreeAfter(meanwhile, environment(arguments), arguments);
     }
 
     static Ended agreeAfter(Runnable meanwhile, Map<String, String> environment, String... arguments) {

@@ -3,8 +3,10 @@ package dev.confab.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.internal.json.Json;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -55,17 +57,23 @@ class TextsTest {
     }
 
     @Test
-    void shouldTellARevisionFromATimeAndALabel() {
-        assertThat(kind("42")).isEqualTo("revision 42");
-        assertThat(kind("release-7")).isEqualTo("label release-7");
-        assertThat(kind("2026-12-24T19:00:00+01:00")).isEqualTo("time 2026-12-24T18:00:00Z");
-        assertThat(Instant.parse(kind("1h ago").substring("time ".length())))
+    void shouldFixAMomentThatIsATime() {
+        assertThat(PastMoment.fixed("42")).isEqualTo("42");
+        assertThat(PastMoment.fixed("release-7")).isEqualTo("release-7");
+        assertThat(PastMoment.fixed("2026-12-24T19:00:00+01:00")).isEqualTo("2026-12-24T18:00:00Z");
+        assertThat(Instant.parse(PastMoment.fixed("1h ago")))
                 .isBetween(Instant.now().minusSeconds(3700), Instant.now().minusSeconds(3500));
-        assertThatThrownBy(() -> kind("2026-12-24T19")).hasMessageContaining("2026-12-24T18:00:00Z");
+        assertThatThrownBy(() -> PastMoment.fixed("2026-12-24T19")).hasMessageContaining("2026-12-24T18:00:00Z");
     }
 
-    private static String kind(String text) {
-        return new PastMoment(text)
-                .choose(revision -> "revision " + revision, time -> "time " + time, label -> "label " + label);
+    @Test
+    void shouldPrintALimitedNumberOfProblemsEachOnOneLineAndWithoutPasswords() {
+        List<String> problems = Collections.nCopies(StatusReport.LINES_MAX + 2, "cannot parse\nredis://app:hunter2@db");
+
+        assertThat(StatusReport.lines("problem: ", problems))
+                .hasLineCount(StatusReport.LINES_MAX + 1)
+                .startsWith("problem: cannot parse\\nredis://app:")
+                .doesNotContain("hunter2")
+                .endsWith("2 more, see --json\n");
     }
 }

@@ -4,20 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.ConfigMap;
 import dev.confab.cli.ShopCluster.Ended;
-import dev.confab.rollout.Adoption;
-import dev.confab.rollout.PendingRestarts;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.settings.Setting;
 import dev.confab.watch.Subscription;
 import dev.confab.watch.Watch;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.ClassTemplate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** With {@code --wait} the writer learns what the applications made of a value. */
 @Tag("cluster")
+@ClassTemplate
 final class WaitOptionTest {
 
     @RegisterExtension
@@ -95,10 +95,10 @@ final class WaitOptionTest {
 
     @Test
     void shouldNameANodeThatNeedsARestartAndEndWithZero() {
-        Adoption all = new Adoption(7, true, List.of("orders-1"), new TreeMap<>(), List.of(), List.of());
-        PendingRestarts.Key url = new PendingRestarts.Key("orders-1", "prod", "db.url", "dataSource");
+        JsonObject all = JsonObject.parse("""
+        {"applied":["orders-1"],"restarts":[{"node":"orders-1","namespace":"prod","key":"db.url","bean":"dataSource"}]}""");
 
-        Report report = AdoptionReport.of(List.of(all), List.of(url)).after(Report.NOTHING);
+        Report report = new AdoptionReport(all, List.of("prod")).after(Report.NOTHING);
 
         assertThat(report.exitCode()).isZero();
         assertThat(report.complaint())

@@ -74,7 +74,7 @@ public final class LocalAddresses {
     }
 
     /** @throws IllegalArgumentException if the name is unknown */
-    static InetAddress resolve(Address listen) {
+    public static InetAddress resolve(Address listen) {
         try {
             return InetAddress.getByName(listen.host());
         } catch (UnknownHostException e) {

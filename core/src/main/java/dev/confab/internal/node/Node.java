@@ -274,6 +274,11 @@ public final class Node implements AutoCloseable {
         return options.isReplaceable();
     }
 
+    /** Whether this node has the option {@code discovery}. */
+    public boolean hasDiscovery() {
+        return options.discovery() != null;
+    }
+
     /** Empty without the option {@code backups}. */
     public Optional<Backups> backups() {
         return agreement.backups.backups;

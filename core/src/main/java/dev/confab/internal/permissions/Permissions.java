@@ -55,6 +55,10 @@ public final class Permissions {
         return context.transport().voters();
     }
 
+    public TokenVerifier verifier() {
+        return verifier;
+    }
+
     /** Who this node is without a token. */
     public Caller self() {
         return context.callers().ofCertificate(context.callers().ownCertificate());

@@ -67,7 +67,7 @@ public final class LayeredValues {
     }
 
     /** Costs time in proportion to the keys of all layers. */
-    static LayeredValues of(Layers layers, Keyring keyring, State state) {
+    public static LayeredValues of(Layers layers, Keyring keyring, State state) {
         List<Namespace> parts = layers.parts(state);
         if (layers.isPlain()) {
             return new LayeredValues(layers, keyring, state, parts, parts.get(0), PersistentMap.empty());

@@ -133,7 +133,8 @@ public final class RolloutStatuses {
         return !stored.seals().isEmpty() && Rollouts.findOpen(shown, id).isPresent() ? shown : stored;
     }
 
-    private static Comparison changes(State state, String namespace, String id) {
+    /** The stable values of that namespace against the candidates of the open rollout, as that state has them. */
+    public static Comparison changes(State state, String namespace, String id) {
         Map<String, String> before = new HashMap<>();
         Map<String, String> after = new HashMap<>();
         Rollouts.candidates(state, namespace).forEach((key, candidate) -> {

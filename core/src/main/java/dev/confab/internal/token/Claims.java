@@ -51,7 +51,7 @@ final class Claims {
     Instant requireValidAt(Instant now) {
         Instant expiry = time("expiry", "exp");
         Instant validUntil = expiry.plus(CLOCK_SKEW);
-        String leaderTime = ", and the leader's clock shows " + now.truncatedTo(ChronoUnit.SECONDS);
+        String leaderTime = ", and the node's clock shows " + now.truncatedTo(ChronoUnit.SECONDS);
         if (!now.isBefore(validUntil)) {
             throw new InvalidTokenException("the token expired at " + expiry + leaderTime + "; get a new one");
         }

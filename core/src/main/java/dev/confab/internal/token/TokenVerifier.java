@@ -27,6 +27,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -61,6 +62,13 @@ public final class TokenVerifier implements AutoCloseable {
             .<String, Verified>weigher((hash, verified) -> verified.tokenChars())
             .build());
 
+    /**
+     * Who holds a token.
+     *
+     * @param isValid whether the token has not expired yet
+     */
+    public record Holder(Caller caller, BooleanSupplier isValid) {}
+
     private record Verified(Caller caller, Instant validUntil, IssuerKeys keys, KeySet.Key key, int tokenChars) {}
 
     /**
@@ -91,6 +99,20 @@ public final class TokenVerifier implements AutoCloseable {
      */
     @SuppressWarnings("FutureReturnValueIgnored") // each outcome completes the result
     public CompletableFuture<Caller> verify(String token) {
+        CompletableFuture<Caller> result = new CompletableFuture<>();
+        verifyWithExpiry(token)
+                .handle((holder, failure) ->
+                        failure == null ? result.complete(holder.caller()) : result.completeExceptionally(failure));
+        return result;
+    }
+
+    public boolean hasIssuers() {
+        return !issuers.isEmpty();
+    }
+
+    /** As {@link #verify}, for a caller that goes on using the token. */
+    @SuppressWarnings("FutureReturnValueIgnored") // each outcome completes the result
+    public CompletableFuture<Holder> verifyWithExpiry(String token) {
         if (issuers.isEmpty()) {
             return refused("the leader accepts no tokens; set tokens(issuer, audience, keys) on all voters");
         }
@@ -99,10 +121,10 @@ public final class TokenVerifier implements AutoCloseable {
         if (cached != null
                 && clock.instant().isBefore(cached.validUntil())
                 && cached.keys().holds(cached.key())) {
-            return CompletableFuture.completedFuture(cached.caller());
+            return CompletableFuture.completedFuture(holder(cached.caller(), cached.validUntil()));
         }
         try {
-            CompletableFuture<Caller> result = new CompletableFuture<>();
+            CompletableFuture<Holder> result = new CompletableFuture<>();
             CompletableFuture.supplyAsync(() -> check(token, hash), executor)
                     .thenCompose(Function.identity())
                     .handle((caller, failure) ->
@@ -117,7 +139,7 @@ public final class TokenVerifier implements AutoCloseable {
     }
 
     /** Checks the claims before the signature, so that a token which is refused anyway causes no fetch. */
-    private CompletableFuture<Caller> check(String text, String hash) {
+    private CompletableFuture<Holder> check(String text, String hash) {
         SignedToken token = SignedToken.parse(text);
         Claims claims = token.claims();
         IssuerKeys keys = claims.selectIssuer(issuers);
@@ -127,8 +149,12 @@ public final class TokenVerifier implements AutoCloseable {
         int chars = text.length();
         return keys.signerOf(token).thenApply(key -> {
             cache.get().put(hash, new Verified(caller, validUntil, keys, key, chars));
-            return caller;
+            return holder(caller, validUntil);
         });
+    }
+
+    private Holder holder(Caller caller, Instant validUntil) {
+        return new Holder(caller, () -> clock.instant().isBefore(validUntil));
     }
 
     /** Returns the options that decide who a token is, as a text that is equal on voters which decide alike. */
@@ -163,7 +189,7 @@ public final class TokenVerifier implements AutoCloseable {
         }
     }
 
-    private static CompletableFuture<Caller> refused(String reason) {
+    private static CompletableFuture<Holder> refused(String reason) {
         return CompletableFuture.failedFuture(new InvalidTokenException(reason));
     }
 

@@ -12,6 +12,7 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.Seal;
 import dev.confab.model.ClosedException;
+import dev.confab.model.Condition;
 import dev.confab.model.InvalidValueException;
 import dev.confab.model.NoQuorumException;
 import dev.confab.model.Outcome;
@@ -132,8 +133,8 @@ public final class CheckedWrites {
     }
 
     /** What present values break by present rules. */
-    public Violations breaches(String namespace) {
-        return checks.breaches(namespace, replica.state());
+    public Violations breaches(String namespace, Encryption encryption) {
+        return checks.breaches(namespace, replica.state(), encryption);
     }
 
     /** As for voters, rules count only for a command that its conditions and the limits allow, and that changes something. */
@@ -185,15 +186,35 @@ public final class CheckedWrites {
             looks++;
             long begunNanos = nanoTime.getAsLong();
             State state = replica.state();
+            if (hasConflict(state)) {
+                return;
+            }
             NodeChecks.Look look = checks.look(state, cause, command, encryption, looks);
             encryption.spend(nanoTime.getAsLong() - begunNanos);
             if (look.isPassed()) {
-                send(look.command()).whenComplete((outcome, failure) -> answered(state, outcome, failure));
+                send(NodeChecks.guarded(look.command(), conditions()))
+                        .whenComplete((outcome, failure) -> answered(state, outcome, failure));
             } else if (state.revision() >= confirmed) {
                 refuse(state, look);
             } else {
                 send(new Command.Sync()).whenComplete((outcome, failure) -> later(() -> synced(outcome, failure)));
             }
+        }
+
+        /** The caller's conditions for a command that has none of its own; voters answer that they do not hold as they do for a look. */
+        private List<Condition> conditions() {
+            return command instanceof Command.Checked checked ? checked.looks() : List.of();
+        }
+
+        private boolean hasConflict(State state) {
+            for (Condition condition : conditions()) {
+                long changed = state.namespace(condition.namespace()).revision();
+                if (condition instanceof Condition.Unchanged unchanged && changed > unchanged.revision()) {
+                    told.complete(new Outcome.Conflict(state.revision(), condition, changed));
+                    return true;
+                }
+            }
+            return false;
         }
 
         private CompletableFuture<Outcome> send(Command sent) {

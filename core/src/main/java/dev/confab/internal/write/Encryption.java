@@ -31,7 +31,7 @@ public final class Encryption {
 
     private record Value(String namespace, String key, String text) {}
 
-    Encryption(Keyring keyring) {
+    public Encryption(Keyring keyring) {
         this.keyring = keyring;
     }
 

@@ -96,7 +96,7 @@ public final class NodeChecks {
     }
 
     /** A schedule cannot be {@link Command.Checked}, so it gets conditions, after its own. */
-    private static Command guarded(Command command, List<Condition> guards) {
+    static Command guarded(Command command, List<Condition> guards) {
         if (guards.isEmpty()) {
             return command;
         } else if (command instanceof Command.Schedule schedule) {
@@ -166,14 +166,14 @@ public final class NodeChecks {
     }
 
     /** What present values break by present rules, whoever checks them. */
-    Violations breaches(String namespace, State state) {
+    Violations breaches(String namespace, State state, Encryption encryption) {
         Violations found = new Violations();
         Schema schema = state.schemaOf(namespace);
         Namespace present = state.namespace(namespace);
         if (state.seals().covers(namespace)) {
             SealedChecks sealed = new SealedChecks(
                     new SealedChecks.Subject(namespace, schema, present, new TreeMap<>()),
-                    new Encryption(keyring),
+                    encryption,
                     new RuleChecker(ruleCache));
             sealed.checkRequired();
             sealed.checkPresent(schema.rules(), Spellings.ALL);

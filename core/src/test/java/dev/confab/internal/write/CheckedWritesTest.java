@@ -244,7 +244,9 @@ final class CheckedWritesTest {
                 .hasCauseInstanceOf(InvalidValueException.class);
         assertThat(get(writes.write(ALICE, new Command.Checked(fits, List.of(), true), LONG)))
                 .isInstanceOf(Outcome.Committed.class);
-        assertThat(writes.breaches("app").listed()).extracting(Violation::key).containsExactly("name");
+        assertThat(writes.breaches("app", writes.encryption()).listed())
+                .extracting(Violation::key)
+                .containsExactly("name");
     }
 
     /** Proves that a value is looked at again where the JSON Schema that its rule names changes on its way. */

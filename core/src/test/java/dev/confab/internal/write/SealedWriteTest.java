@@ -256,7 +256,10 @@ final class SealedWriteTest {
                 rule("max", "type=integer", true))) {
             assertThat(withoutKey.write(taken).join()).isInstanceOf(Outcome.Committed.class);
         }
-        assertThat(withoutKey.writes.breaches(APP).listed())
+        assertThat(withoutKey
+                        .writes
+                        .breaches(APP, withoutKey.writes.encryption())
+                        .listed())
                 .isNotEmpty()
                 .allMatch(each -> each.expected().startsWith("decrypted"));
     }

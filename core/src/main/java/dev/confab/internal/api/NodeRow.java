@@ -1,7 +1,8 @@
-package dev.confab.cli;
+package dev.confab.internal.api;
 
 import dev.confab.PeerStatus;
 import dev.confab.gossip.wire.Head;
+import dev.confab.internal.json.Json;
 import dev.confab.runtime.ClusterReport.Voter;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
 /**
  * One node as {@code status} lists it. Immutable.
  *
- * @param peer absent for a voter that was gone before the command joined
+ * @param peer absent for a voter that was gone before the asking node joined
  */
 record NodeRow(String node, String role, String address, Optional<PeerStatus> peer) {
 
@@ -39,19 +40,6 @@ record NodeRow(String node, String role, String address, Optional<PeerStatus> pe
         return List.copyOf(rows.values());
     }
 
-    /** The last cell is dropped by a table without that column. */
-    void addTo(Table table) {
-        table.row(
-                node,
-                role,
-                state(),
-                revision().map(Object::toString).orElse("?"),
-                behind().map(Object::toString).orElse("?"),
-                heard().map(age -> age.toSeconds() + " s ago").orElse(peer.isPresent() ? "not yet" : "never"),
-                address,
-                certificate().orElse("?"));
-    }
-
     Map<String, Object> json(Findings findings) {
         Map<String, Object> json = Json.object(
                 "node", node,
@@ -61,14 +49,13 @@ record NodeRow(String node, String role, String address, Optional<PeerStatus> pe
                 "behind", behind(),
                 "heardMillisAgo", heard().map(Duration::toMillis),
                 "address", address,
-                "certificate", certificate(),
+                "certificate",
+                        node.equals(findings.own().node())
+                                ? findings.own().certificate()
+                                : peer.flatMap(PeerStatus::certificate),
                 "labels", peer.map(PeerStatus::labels).orElse(Map.of()));
         json.putAll(findings.json(node));
         return json;
-    }
-
-    private Optional<String> certificate() {
-        return peer.flatMap(PeerStatus::certificate);
     }
 
     private String state() {

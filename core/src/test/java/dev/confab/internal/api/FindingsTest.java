@@ -1,9 +1,10 @@
-package dev.confab.cli;
+package dev.confab.internal.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.Confab;
 import dev.confab.Status;
+import dev.confab.internal.json.Json;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.runtime.ClusterReport;
 import dev.confab.runtime.ClusterReport.Voter;
@@ -29,33 +30,22 @@ final class FindingsTest {
                 false);
 
         assertThat(findings.problems()).isEmpty();
-        assertThat(findings.text()).isEqualTo("""
-                        note: old: a release before 0.3.0 cannot report its problems
-                        note: a: db.url of prod needs a restart
-                        """);
+        assertThat(findings.notes())
+                .containsExactly(
+                        "old: a release before 0.3.0 cannot report its problems", "a: db.url of prod needs a restart");
         assertThat(Json.write(findings.json("a"))).contains("\"key\":\"db.url\",\"bean\":\"pool\"");
     }
 
     @Test
-    void shouldSayOnceWhatManyNodesReportAndKeepItOnOneLine() {
+    void shouldSayOnceWhatManyNodesReport() {
         List<NodeReport> reports = IntStream.range(0, 7)
                 .mapToObj(i -> report("n" + i, "full\ndisk"))
                 .toList();
 
-        assertThat(findings(VOTERS, reports, List.of("mute")).text())
-                .startsWith("problem: mute: no answer")
-                .endsWith("problem: n0, n1, n2, n3, n4 and 2 more: full\\ndisk\n");
-    }
-
-    @Test
-    void shouldPrintALimitedNumberOfProblems() {
-        List<NodeReport> reports = IntStream.range(0, Findings.LINES_MAX + 2)
-                .mapToObj(i -> report("n" + i, "problem " + i))
-                .toList();
-
-        assertThat(findings(VOTERS, reports, List.of()).text())
-                .hasLineCount(Findings.LINES_MAX + 1)
-                .endsWith("2 more, see --json\n");
+        assertThat(findings(VOTERS, reports, List.of("mute")).problems())
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("mute: no answer"),
+                        second -> assertThat(second).isEqualTo("n0, n1, n2, n3, n4 and 2 more: full\ndisk"));
     }
 
     @Test
@@ -70,16 +60,11 @@ final class FindingsTest {
         List<Voter> voters = List.of(VOTERS.get(0), new Voter("b", Optional.empty(), false));
         ClusterReport cluster = new ClusterReport(voters, List.of(), List.of(), List.of());
 
-        assertThat(new Findings(WELL, cluster, NO_RESTARTS, List.of(), true).text())
+        assertThat(new Findings(WELL, cluster, NO_RESTARTS, List.of(), true).problems())
+                .singleElement()
+                .asString()
                 .contains("voter b does not answer")
                 .doesNotContain("start it");
-    }
-
-    @Test
-    void shouldMaskAPasswordInWhatANodeReports() {
-        Findings findings = findings(VOTERS, List.of(report("a", "cannot parse redis://app:hunter2@db")), List.of());
-
-        assertThat(findings.text()).contains("redis://app:").doesNotContain("hunter2");
     }
 
     private static Findings findings(List<Voter> voters, List<NodeReport> reports, List<String> silent) {

@@ -1,4 +1,4 @@
-package dev.confab.cli;
+package dev.confab.internal.json;
 
 import dev.confab.internal.text.Escapes;
 import java.util.Collection;
@@ -9,14 +9,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Maps, lists, texts, numbers and booleans as JSON on one line. */
-final class Json {
+public final class Json {
 
     private final StringBuilder text = new StringBuilder();
 
     private Json() {}
 
     /** Returns an object of names and values in turn; those that are null or an empty optional are left out. */
-    static Map<String, Object> object(@Nullable Object... namesAndValues) {
+    public static Map<String, Object> object(@Nullable Object... namesAndValues) {
         Map<String, Object> members = new LinkedHashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
             Object value = namesAndValues[i + 1];
@@ -28,14 +28,16 @@ final class Json {
         return members;
     }
 
-    static String write(Object value) {
+    public static String write(Object value) {
         Json json = new Json();
         json.append(value);
         return json.text.toString();
     }
 
-    private void append(Object value) {
-        if (value instanceof Map<?, ?> members) {
+    private void append(@Nullable Object value) {
+        if (value instanceof JsonObject object) {
+            append(object.members());
+        } else if (value instanceof Map<?, ?> members) {
             text.append('{');
             for (Iterator<? extends Map.Entry<?, ?>> all = members.entrySet().iterator(); all.hasNext(); ) {
                 Map.Entry<?, ?> member = all.next();
@@ -51,7 +53,10 @@ final class Json {
                 text.append(all.hasNext() ? "," : "");
             }
             text.append(']');
-        } else if (value instanceof Number || value instanceof Boolean) {
+        } else if (value == null
+                || value instanceof Number
+                || value instanceof Boolean
+                || value instanceof JsonParser.Numeral) {
             text.append(value);
         } else {
             text.append(Escapes.json(value.toString()));

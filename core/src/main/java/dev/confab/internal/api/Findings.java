@@ -1,8 +1,7 @@
-package dev.confab.cli;
+package dev.confab.internal.api;
 
 import dev.confab.Status;
-import dev.confab.internal.text.Escapes;
-import dev.confab.internal.text.Passwords;
+import dev.confab.internal.json.Json;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.runtime.ClusterReport;
 import dev.confab.runtime.ClusterReport.Voter;
@@ -18,18 +17,15 @@ import java.util.stream.Collectors;
 /**
  * What {@code status} found: problems, which fail {@code --check}, and notes, which do not. Immutable.
  *
- * @param own the status of the command's own node
+ * @param own the status of the node that asked
  * @param unprotected the nodes that believe every member although the cluster has named its voters
- * @param isDiscovered whether the command found the cluster without seeds, so that its voters may be pods that never return
+ * @param isDiscovered whether that node found the cluster without seeds, so that its voters may be pods that never return
  */
-record Findings(
+public record Findings(
         Status own, ClusterReport cluster, PendingRestarts restarts, List<String> unprotected, boolean isDiscovered) {
 
-    static final String RECOVER =
+    public static final String RECOVER =
             "if a majority of the voters is gone for good, as deleted pods are, keep the other nodes running and run confab recover";
-
-    /** How many problems, and how many notes, are printed as text. */
-    static final int LINES_MAX = 30;
 
     private static final int NAMES_MAX = 5;
 
@@ -40,7 +36,9 @@ record Findings(
             problems.add("nobody leads, so nothing can be written" + (isDiscovered ? "; " + RECOVER : ""));
         }
         problems.addAll(voterProblems());
-        own.problem().map(Failure::withOptionNames).ifPresent(problems::add);
+        if (cluster.nodes().stream().noneMatch(report -> report.node().equals(own.node()))) {
+            own.problem().ifPresent(problems::add);
+        }
         Map<String, Set<String>> nodesByText = new LinkedHashMap<>();
         cluster.silent().stream()
                 .filter(node -> cluster.voters().stream().map(Voter::node).noneMatch(node::equals))
@@ -79,11 +77,6 @@ record Findings(
                 .forEach(
                         key -> add(nodesByText, key.key() + " of " + key.namespace() + " needs a restart", key.node()));
         return sentences(nodesByText);
-    }
-
-    /** A line for each problem and note. */
-    String text() {
-        return lines("problem: ", problems()) + lines("note: ", notes());
     }
 
     /** The members that the JSON of {@code status} has for all this. */
@@ -134,13 +127,5 @@ record Findings(
     private static String names(Collection<String> nodes) {
         String more = nodes.size() > NAMES_MAX ? " and " + (nodes.size() - NAMES_MAX) + " more" : "";
         return nodes.stream().limit(NAMES_MAX).collect(Collectors.joining(", ", "", more));
-    }
-
-    private static String lines(String prefix, List<String> texts) {
-        String more = texts.size() > LINES_MAX ? prefix + (texts.size() - LINES_MAX) + " more, see --json\n" : "";
-        return texts.stream()
-                .limit(LINES_MAX)
-                .map(text -> prefix + Escapes.line(Passwords.masked(text)) + "\n")
-                .collect(Collectors.joining("", "", more));
     }
 }

@@ -1,0 +1,94 @@
+package dev.confab.cli;
+
+import dev.confab.internal.api.Problem;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.text.Escapes;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        description =
+                "Writes exactly what plan saved, as one change; nothing if one of its namespaces has changed since.",
+        footer = {
+            "",
+            "Examples:",
+            "  confab apply plan.json --because \"$GIT_COMMIT\" --wait",
+            "  confab apply plan.json --steps 1,10%%,50%% --observe 5m"
+        })
+final class ApplyCommand extends WriteCommand {
+    @Parameters(paramLabel = "PLAN", description = "The file of confab plan --out.")
+    private Path file = Path.of("");
+
+    @Option(
+            names = "--steps",
+            split = ",",
+            paramLabel = "STEP",
+            description = "Start a rollout instead. Numbers of nodes, or shares: 1,10%%,50%%.")
+    private @Nullable List<String> steps;
+
+    @Mixin
+    private RolloutOptions options = new RolloutOptions();
+
+    private PlanFile plan = new PlanFile("", Map.of());
+
+    @Override
+    void prepare() {
+        if (steps == null && options.isAnyGiven()) {
+            throw new IllegalArgumentException(
+                    "--observe, --requests, --label and --paused are for a rollout, so they need --steps");
+        }
+        plan = PlanFile.read(file);
+        if (steps != null && !plan.changing("rules").isEmpty()) {
+            throw new RefusedException(
+                    "the plan changes the schema of " + plan.changing("rules").get(0)
+                            + ", which a rollout cannot; apply that change first, without --steps");
+        }
+    }
+
+    @Override
+    Report run(Cluster cluster) {
+        try {
+            return steps == null || plan.changing("values").isEmpty()
+                    ? report(
+                            cluster,
+                            Written.of(
+                                    plan.changing("values"), cluster.send(plan.addTo(request("PATCH", "namespaces")))))
+                    : RolloutOptions.start(this, cluster, rollout(steps));
+        } catch (Problem e) {
+            if (e.type() == Problem.Type.OTHER_EPOCH) {
+                throw new RefusedException(
+                        "the plan is for another cluster, or from before this one was restored or recovered; nothing was written, plan again");
+            } else if (!Written.isConflict(e)) {
+                throw e;
+            }
+            JsonObject conflict = e.members();
+            return new Report(
+                    ExitCode.REFUSED,
+                    "",
+                    Escapes.line("conflict: " + conflict.text("namespace") + " was changed in revision "
+                                    + conflict.number("actual") + ", after the plan; nothing was written, plan again")
+                            + "\n",
+                    Json.object(
+                            "outcome",
+                            "conflict",
+                            "revision",
+                            conflict.number("revision"),
+                            "namespace",
+                            conflict.text("namespace")));
+        }
+    }
+
+    private ApiRequest rollout(List<String> given) {
+        Map<String, Object> values = new TreeMap<>();
+        plan.namespaces().forEach((namespace, changes) -> values.put(namespace, changes.select("values")));
+        return options.addTo(request("POST", "rollouts"), values, given).ifUnchangedSince(plan.position());
+    }
+}

@@ -1,0 +1,174 @@
+package dev.confab.cli;
+
+import dev.confab.internal.api.Problem;
+import dev.confab.internal.http.Response;
+import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.write.ClientSealing;
+import dev.confab.sealing.PublicSealKey;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A cluster as the commands see it: the operations of the API, and what several commands ask of them. Confined to the command's thread. */
+final class Cluster {
+    private final Endpoint endpoint;
+    private final ConfabCommand program;
+    private @Nullable Map<String, PublicSealKey> seals;
+
+    /** The stored values and rules of a namespace. */
+    record Contents(boolean isSealed, Map<String, String> values, Map<String, String> rules) {
+        static final Contents NONE = new Contents(false, Map.of(), Map.of());
+    }
+
+    Cluster(Endpoint endpoint, ConfabCommand program) {
+        this.endpoint = endpoint;
+        this.program = program;
+    }
+
+    /** The command's own node; empty if it goes through a URL. */
+    Optional<MemberEndpoint> member() {
+        return endpoint instanceof MemberEndpoint member ? Optional.of(member) : Optional.empty();
+    }
+
+    /** Returns the answer, or throws it if it is a {@link Problem}. */
+    Response exchange(ApiRequest request) {
+        Response response = endpoint.send(request);
+        if (member().isEmpty()
+                && !request.method().equals("GET")
+                && response.text().contains("with unseal(...) and that key")) {
+            program.warn(
+                    "this needs stored values decrypted, which the HTTP API never does; --key-file helps only as a member, with --seeds");
+        }
+        if (response.status() >= 400) {
+            throw Problem.read(JsonObject.parse(response.text()));
+        }
+        return response;
+    }
+
+    JsonObject send(ApiRequest request) {
+        return JsonObject.parse(exchange(request).text());
+    }
+
+    /** As {@link #send}; empty if there is no such thing. */
+    Optional<JsonObject> find(ApiRequest request) {
+        try {
+            return Optional.of(send(request));
+        } catch (Problem e) {
+            if (e.type() != Problem.Type.NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Makes a write in those namespaces. A conflict is an outcome. */
+    Written write(ApiRequest request, Collection<String> namespaces) {
+        try {
+            return Written.of(namespaces, send(request));
+        } catch (Problem e) {
+            if (!Written.isConflict(e)) {
+                throw e;
+            }
+            return Written.conflict(this, namespaces, e.members().number("revision"));
+        }
+    }
+
+    JsonObject dryRun(ApiRequest write) {
+        return send(write.with("dryRun", true));
+    }
+
+    JsonObject head() {
+        return send(ApiRequest.get("head"));
+    }
+
+    /** Whether the namespace has had no key so far. If the user may not read it, the command's own request will say so. */
+    boolean isUnknown(String namespace) {
+        Response response =
+                endpoint.send(ApiRequest.in("GET", "namespaces", namespace).withHeader("if-none-match", "*"));
+        return response.status() == 404;
+    }
+
+    /**
+     * Passes on the namespaces that the user may read, in pages.
+     *
+     * @param path null for all, else only those at or below it
+     */
+    void forEachNamespace(@Nullable String path, BiConsumer<String, Contents> action) {
+        Optional<String> after = Optional.of("");
+        while (after.isPresent()) {
+            JsonObject page = send(ApiRequest.get("namespaces")
+                    .with("contents", true)
+                    .withText("in", path)
+                    .with("after", after.get()));
+            page.objects("namespaces")
+                    .forEach(each -> action.accept(
+                            each.text("namespace"),
+                            new Contents(each.is("sealed"), each.textsByName("values"), each.textsByName("rules"))));
+            after = page.findText("next");
+        }
+    }
+
+    /** The stored values of a namespace, sorted; none if it is unknown. */
+    NavigableMap<String, String> values(String namespace) {
+        return find(ApiRequest.in("GET", "namespaces", namespace))
+                .map(answer -> answer.textsByName("values"))
+                .orElseGet(TreeMap::new);
+    }
+
+    /** Waits for the history from before the node joined, and warns if some of it is missing. */
+    void awaitHistory() {
+        if (!send(ApiRequest.get("head")
+                        .with("history", true)
+                        .with(
+                                "timeout",
+                                member().isPresent() ? program.timeout().toMillis() + "ms" : null))
+                .is("history")) {
+            program.warn("the older history did not arrive in time and may be missing; try a longer --timeout");
+        }
+    }
+
+    /** The sealed prefixes with their keys, as they were when this was first asked. */
+    Map<String, PublicSealKey> seals() {
+        if (seals == null) {
+            seals = send(ApiRequest.get("sealing")).objects("prefixes").stream()
+                    .collect(Collectors.toMap(
+                            seal -> seal.text("prefix"),
+                            seal -> PublicSealKey.raw(Base64.getDecoder().decode(seal.text("publicKey"))),
+                            (first, same) -> first,
+                            TreeMap::new));
+        }
+        return seals;
+    }
+
+    /** Empty if the namespace is under no sealed prefix. */
+    Optional<PublicSealKey> sealKey(String namespace) {
+        return seals().entrySet().stream()
+                .filter(seal -> GrantScope.covers(seal.getKey(), namespace))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
+    /**
+     * Returns the texts to write for those values. The plaintext of a sealed namespace never leaves this process: a member's node encrypts it, and
+     * otherwise this does.
+     */
+    Map<String, ? extends @Nullable String> toSend(String namespace, Map<String, ? extends @Nullable String> values) {
+        Optional<PublicSealKey> key = member().isPresent() ? Optional.empty() : sealKey(namespace);
+        return key.isEmpty() ? values : sealing(namespace).seal(key.get(), values);
+    }
+
+    /** Returns what checks the plaintext of a sealed namespace with the user's keys. */
+    ClientSealing sealing(String namespace) {
+        return new ClientSealing(
+                namespace,
+                values(namespace),
+                send(ApiRequest.in("GET", "schemas", namespace)).textsByName("rules"),
+                program.keyFiles().keys().values());
+    }
+}

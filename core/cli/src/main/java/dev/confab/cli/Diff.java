@@ -1,0 +1,107 @@
+package dev.confab.cli;
+
+import dev.confab.history.Comparison;
+import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.Passwords;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+
+/**
+ * What differs in one namespace. Immutable.
+ *
+ * @param isSealed whether no text may show its values
+ */
+record Diff(String namespace, Comparison comparison, boolean isSealed) {
+    /** Returns the differences of an answer. */
+    static List<Diff> all(JsonObject answer) {
+        return answer.objects("differences").stream().map(Diff::of).toList();
+    }
+
+    static Diff of(JsonObject json) {
+        SortedMap<String, String> added = new TreeMap<>();
+        SortedMap<String, Comparison.Values> changed = new TreeMap<>();
+        SortedMap<String, String> removed = new TreeMap<>();
+        for (JsonObject change : json.objects("changes")) {
+            if (!change.has("before")) {
+                added.put(change.text("key"), change.text("after"));
+            } else if (!change.has("after")) {
+                removed.put(change.text("key"), change.text("before"));
+            } else {
+                changed.put(change.text("key"), new Comparison.Values(change.text("before"), change.text("after")));
+            }
+        }
+        return new Diff(
+                json.text("namespace"),
+                new Comparison(json.text("from"), json.text("to"), added, changed, removed),
+                json.is("sealed"));
+    }
+
+    /** In the style of a unified diff, secrets hidden; empty if nothing differs. */
+    static String text(Collection<Diff> differences) {
+        return differences.stream()
+                .flatMap(diff -> diff.text().lines())
+                .map(line -> Escapes.line(line) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** An object for each key that differs, secrets hidden. */
+    static List<Map<String, Object>> json(Collection<Diff> differences) {
+        return differences.stream()
+                .flatMap(diff -> diff.comparison.keys().stream().map(diff::change))
+                .toList();
+    }
+
+    /** As {@link #json}, by namespace. */
+    static Map<String, Object> jsonByNamespace(Collection<Diff> differences) {
+        Map<String, Object> changes = new TreeMap<>();
+        differences.forEach(diff -> changes.put(diff.namespace, json(List.of(diff))));
+        return changes;
+    }
+
+    static int keys(Collection<Diff> differences) {
+        return differences.stream()
+                .mapToInt(diff -> diff.comparison.keys().size())
+                .sum();
+    }
+
+    Diff titled(String from, String to) {
+        return new Diff(
+                namespace,
+                new Comparison(from, to, comparison.added(), comparison.changed(), comparison.removed()),
+                isSealed);
+    }
+
+    /** Returns this without the changed keys whose two values are the same by that test. */
+    Diff without(BiPredicate<String, Comparison.Values> isSame) {
+        SortedMap<String, Comparison.Values> changed = new TreeMap<>(comparison.changed());
+        changed.entrySet().removeIf(entry -> isSame.test(entry.getKey(), entry.getValue()));
+        return new Diff(
+                namespace,
+                new Comparison(comparison.from(), comparison.to(), comparison.added(), changed, comparison.removed()),
+                isSealed);
+    }
+
+    private String text() {
+        return isSealed
+                ? comparison.toText(key -> true).replace("=" + Passwords.HIDDEN + "\n", "=" + Secrets.SEALED + "\n")
+                : comparison.toText();
+    }
+
+    private Map<String, Object> change(String key) {
+        Comparison.Values changed = comparison.changed().get(key);
+        Secrets secrets = Secrets.of(isSealed);
+        return changed == null
+                ? secrets.change(
+                        key,
+                        Optional.ofNullable(comparison.removed().get(key)),
+                        Optional.ofNullable(comparison.added().get(key)))
+                : secrets.change(key, Optional.of(changed.before()), Optional.of(changed.after()));
+    }
+}

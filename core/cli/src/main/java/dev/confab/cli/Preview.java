@@ -1,0 +1,39 @@
+package dev.confab.cli;
+
+import dev.confab.internal.json.JsonObject;
+import java.util.List;
+
+/**
+ * What a write would do. Immutable.
+ *
+ * @param position the write does exactly this if its namespace has not changed since
+ */
+record Preview(String position, long revision, List<Diff> differences, RolloutNotices rollouts) {
+    /** Makes a dry run, and throws what the write would fail with. */
+    static Preview of(Cluster cluster, ApiRequest write) {
+        JsonObject dryRun = cluster.dryRun(write);
+        DryRunReport.refusal(dryRun).ifPresent(refusal -> {
+            throw refusal;
+        });
+        List<Diff> differences = Diff.all(dryRun).stream().map(Preview::titled).toList();
+        return new Preview(
+                dryRun.text("position"), dryRun.number("revision"), differences, RolloutNotices.ofDryRun(dryRun));
+    }
+
+    /** Names what it is compared with after the namespace, since it is going to be written. */
+    static Diff titled(Diff diff) {
+        return diff.titled(diff.comparison().from(), diff.comparison().to().replaceFirst(" \\(dry run\\)$", ""));
+    }
+
+    /** Whether both change the same keys from and to the same values, and abort the same rollouts. */
+    boolean hasEffectOf(Preview other) {
+        return changes().equals(other.changes()) && rollouts.abortedIds().equals(other.rollouts.abortedIds());
+    }
+
+    private List<Diff> changes() {
+        return differences.stream()
+                .filter(diff -> !diff.comparison().isEmpty())
+                .map(diff -> diff.titled("", ""))
+                .toList();
+    }
+}

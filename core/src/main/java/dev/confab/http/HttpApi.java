@@ -1,0 +1,80 @@
+package dev.confab.http;
+
+import dev.confab.access.Right;
+import dev.confab.gossip.wire.Address;
+import dev.confab.internal.api.ApiOptions;
+import dev.confab.internal.api.TokenFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Where a node serves the HTTP API, and who is let in. Every request needs a bearer token: one of the {@linkplain #token files} named here,
+ * or, while grants are enforced, a JWT of the node's {@linkplain dev.confab.ConfabOptions.Builder#tokens issuers}. Immutable.
+ *
+ * <pre>{@code
+ * options.httpApi(HttpApi.on("0.0.0.0:7602").tls(certificate, key).token("ci", tokenFile, Right.WRITE, "prod/acme"));
+ * }</pre>
+ */
+public final class HttpApi {
+    static {
+        ApiOptions.OF.register(api -> api.options);
+    }
+
+    private final ApiOptions options;
+
+    private HttpApi(ApiOptions options) {
+        this.options = options;
+    }
+
+    /** Returns an API that listens on that {@code host:port}. Beyond loopback it needs {@link #tls} or {@link #insecure}. */
+    public static HttpApi on(String address) {
+        return new HttpApi(new ApiOptions(Address.parse(address), null, false, List.of()));
+    }
+
+    /**
+     * Returns this with TLS 1.2 and 1.3. Renewed files are used without a restart.
+     *
+     * @param certificate PEM, with the intermediate certificates; it must name the host that clients use
+     * @param key PEM, without a password
+     */
+    public HttpApi tls(Path certificate, Path key) {
+        ApiOptions.TlsFiles files = new ApiOptions.TlsFiles(
+                Objects.requireNonNull(certificate, "certificate"), Objects.requireNonNull(key, "key"));
+        return new HttpApi(new ApiOptions(options.address(), files, options.isInsecure(), options.tokens()));
+    }
+
+    /** Returns this, allowed to listen beyond loopback without TLS, as behind a proxy that has it. Tokens and values then travel in the clear. */
+    public HttpApi insecure() {
+        return new HttpApi(new ApiOptions(options.address(), options.tls(), true, options.tokens()));
+    }
+
+    /**
+     * Returns this, also accepting the tokens in that file. While grants are enforced, they allow only what the node's certificate may do too.
+     * Call it again with the same name and file to give another right elsewhere.
+     *
+     * @param name the author in the history: 1 to 64 characters of {@code A-Z a-z 0-9 . _ @ -}
+     * @param file has one random token of at least 32 characters on each line, as {@code openssl rand -hex 32} prints it. A change counts
+     *     within a second
+     * @param right {@link Right#READ}, {@link Right#WRITE} or {@link Right#SCHEMA}
+     * @param prefixes the namespaces in and below which it has that right, or {@link Grant#EVERYTHING}
+     * @throws IllegalArgumentException if an argument is not as described, or the file has another name already
+     */
+    public HttpApi token(String name, Path file, Right right, String... prefixes) {
+        TokenFile token = new TokenFile(name, file, right, List.of(prefixes));
+        if (options.tokens().stream()
+                .anyMatch(other -> other.name().equals(name) != other.file().equals(file))) {
+            throw new IllegalArgumentException("each token must have one name and a file of its own, but " + name
+                    + " or " + file + " is given already with another");
+        }
+        List<TokenFile> tokens =
+                Stream.concat(options.tokens().stream(), Stream.of(token)).toList();
+        return new HttpApi(new ApiOptions(options.address(), options.tls(), options.isInsecure(), tokens));
+    }
+
+    @Override
+    public String toString() {
+        return "HttpApi[" + options.address() + "]";
+    }
+}

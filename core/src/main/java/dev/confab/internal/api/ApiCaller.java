@@ -1,0 +1,65 @@
+package dev.confab.internal.api;
+
+import dev.confab.Author;
+import dev.confab.access.AccessMode;
+import dev.confab.access.Grant;
+import dev.confab.access.Right;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.state.access.Grants;
+import java.util.List;
+import java.util.Optional;
+
+/** Who asks for an operation. Rights are checked against the state from which the answer is made. Thread-safe. */
+interface ApiCaller {
+    /** Who it is, and then its groups. */
+    List<String> principals();
+
+    /** Returns why it lacks that right in that namespace; empty if it has it. */
+    Optional<Problem> denial(State state, Right right, String namespace);
+
+    /** What it was given; goes through all namespaces. */
+    default List<Grant> grants(State state) {
+        List<String> principals = principals();
+        return Grants.of(state).all().stream()
+                .filter(grant -> principals.contains(grant.principal()))
+                .toList();
+    }
+
+    /** Whether it may read anything at all. */
+    default boolean hasAnyRight(State state) {
+        return true;
+    }
+
+    /** Returns the author of its writes, with the name that the request gives, if any. */
+    Author author(Optional<String> name);
+
+    /** Whether the voters check its rights too. Then they decide on its writes, so that their denials and audit are complete. */
+    default boolean isKnownToVoters() {
+        return true;
+    }
+
+    /** Whether its writes may use the node's private keys. */
+    default boolean ownsNode() {
+        return false;
+    }
+
+    /** Whether {@link #denial} may miss a right that the voters will ask for. */
+    default boolean mayBeDenied(State state) {
+        return false;
+    }
+
+    /** Throws an {@link InvalidTokenException} if its token is not accepted any more. */
+    default void requireValid(State state) {}
+
+    /** Returns the denial unless the grants allow it. */
+    static Optional<Problem> byGrants(State state, Caller caller, Right right, String namespace) {
+        return Grants.of(state).allows(caller, namespace, right)
+                ? Optional.empty()
+                : Optional.of(Problem.denied(caller.principal(), namespace, right));
+    }
+
+    static boolean isEnforced(State state) {
+        return Grants.of(state).mode() == AccessMode.ENFORCING;
+    }
+}

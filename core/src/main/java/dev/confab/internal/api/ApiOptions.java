@@ -1,0 +1,32 @@
+package dev.confab.internal.api;
+
+import dev.confab.gossip.wire.Address;
+import dev.confab.http.HttpApi;
+import dev.confab.internal.access.ApiAccess;
+import dev.confab.internal.local.LocalAddresses;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** What an {@link HttpApi} says. Immutable. */
+public record ApiOptions(
+        Address address, ApiOptions.@Nullable TlsFiles tls, boolean isInsecure, List<TokenFile> tokens) {
+    public static final ApiAccess<Function<HttpApi, ApiOptions>> OF = ApiAccess.to(HttpApi.class);
+
+    /** The API's own certificate. */
+    public record TlsFiles(Path certificate, Path key) {}
+
+    /** Throws an {@link IllegalArgumentException} if nobody could get in, or tokens would cross a network in the clear. May look up a host. */
+    public void check(boolean hasIssuers) {
+        if (tokens.isEmpty() && !hasIssuers) {
+            throw new IllegalArgumentException(
+                    "httpApi(...) would let nobody in, since there is no default token; give it HttpApi.token(...), or the node tokens(...)");
+        }
+        if (tls == null && !isInsecure && !LocalAddresses.resolve(address).isLoopbackAddress()) {
+            throw new IllegalArgumentException(
+                    "httpApi(...) on " + address
+                            + " is beyond loopback, so it needs HttpApi.tls(...); or HttpApi.insecure() if a proxy in front of it has TLS");
+        }
+    }
+}

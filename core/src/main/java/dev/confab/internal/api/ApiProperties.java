@@ -1,0 +1,65 @@
+package dev.confab.internal.api;
+
+import dev.confab.access.Right;
+import dev.confab.http.HttpApi;
+import dev.confab.settings.ValueType;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads an {@link HttpApi} from texts: the properties of a Spring Boot application, or the options of {@code confab node}. */
+public final class ApiProperties {
+    public static final String PREFIX = "http-api.";
+
+    /** Several may be joined by commas, since each begins with a name and an equals sign. */
+    private static final Pattern NEXT_TOKEN = Pattern.compile("\\s*,\\s*(?=[\\w.@-]+=)");
+
+    private static final Pattern TOKEN =
+            Pattern.compile("(?i)([^=,]+)=(.+?)\\s*,\\s*(READ|WRITE|SCHEMA|ADMIN)\\s*,\\s*(.+)");
+
+    private ApiProperties() {}
+
+    /**
+     * Returns the API that the properties ask for, if any.
+     *
+     * @param properties finds one by its name without {@code confab.}, the elements of a list joined by commas
+     * @throws IllegalArgumentException if they are malformed or do not fit together
+     */
+    public static Optional<HttpApi> read(Function<String, Optional<String>> properties) {
+        Optional<String> listen = properties.apply(PREFIX + "listen");
+        Optional<Path> certificate = properties.apply(PREFIX + "certificate").map(Path::of);
+        Optional<Path> key = properties.apply(PREFIX + "key").map(Path::of);
+        Optional<String> tokens = properties.apply(PREFIX + "tokens");
+        boolean isInsecure = properties
+                .apply(PREFIX + "insecure")
+                .map(ValueType.of(Boolean.class)::decode)
+                .orElse(false);
+        if (listen.isEmpty()) {
+            return Optional.empty();
+        } else if (certificate.isPresent() != key.isPresent()) {
+            throw new IllegalArgumentException("the HTTP API needs both its certificate and its key, but has one");
+        }
+        HttpApi api = isInsecure ? HttpApi.on(listen.get()).insecure() : HttpApi.on(listen.get());
+        for (String token : tokens.stream().flatMap(NEXT_TOKEN::splitAsStream).toList()) {
+            api = withToken(api, token.strip());
+        }
+        return Optional.of(certificate.isPresent() ? api.tls(certificate.get(), key.orElseThrow()) : api);
+    }
+
+    /** The error does not quote the text, which may be the token itself. */
+    private static HttpApi withToken(HttpApi api, String text) {
+        Matcher parts = TOKEN.matcher(text);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(
+                    "a token of the HTTP API must be written as NAME=FILE,RIGHT,PREFIX, such as ci=/run/secrets/ci,WRITE,prod/acme; the prefix * is everything");
+        }
+        return api.token(
+                parts.group(1),
+                Path.of(parts.group(2)),
+                Right.valueOf(parts.group(3).toUpperCase(Locale.ROOT)),
+                parts.group(4).split("\\s*,\\s*", -1));
+    }
+}

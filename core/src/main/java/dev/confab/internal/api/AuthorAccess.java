@@ -1,0 +1,27 @@
+package dev.confab.internal.api;
+
+import dev.confab.Author;
+import dev.confab.DryRun;
+import dev.confab.internal.access.ApiAccess;
+import dev.confab.internal.state.Command;
+import dev.confab.model.Outcome;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** What the operations need of an {@link Author} beyond the API. */
+public interface AuthorAccess {
+    ApiAccess<AuthorAccess> AUTHOR = ApiAccess.to(Author.class);
+
+    /**
+     * Returns an author all of whose handles have that reason, and whose dry runs do not check the node's own grants.
+     *
+     * @param deadline null for the node's
+     * @param usesKeys whether its writes may decrypt with the node's private keys
+     */
+    Author forCall(Author author, String reason, @Nullable Duration deadline, boolean usesKeys);
+
+    DryRun dryRun(Author author, Command.Assign command);
+
+    CompletableFuture<Outcome> write(Author author, Command.Assign command);
+}

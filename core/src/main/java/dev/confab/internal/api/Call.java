@@ -1,0 +1,218 @@
+package dev.confab.internal.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import dev.confab.Author;
+import dev.confab.Confab;
+import dev.confab.access.Right;
+import dev.confab.internal.http.Request;
+import dev.confab.internal.http.Response;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.node.Node;
+import dev.confab.internal.state.NameRules;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.Tokens;
+import dev.confab.model.Token;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** One request while it is answered: who asks for what, and the one state from which it is read. One thread at a time. */
+final class Call {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
+    private static final Duration REMOTE_TIMEOUT_MAX = Duration.ofMinutes(1);
+
+    /**
+     * What the calls of one node share.
+     *
+     * @param bodies those that are being sent, by what was asked for
+     */
+    record Scope(Confab confab, Node node, Cache<String, byte[]> bodies) {}
+
+    private final Scope scope;
+    private final Request request;
+    private final Query query;
+    private final ApiCaller caller;
+    private final Optional<Duration> timeout;
+    private State state = State.EMPTY;
+    private Token position = Token.NOWHERE;
+    private byte[] body = new byte[0];
+
+    Call(Scope scope, Request request, Query query, ApiCaller caller) {
+        this.scope = scope;
+        this.request = request;
+        this.query = query;
+        this.caller = caller;
+        this.timeout = query.duration("timeout", caller.ownsNode() ? TIMEOUT_MAX : REMOTE_TIMEOUT_MAX);
+        if (!scope.node.isReady() || scope.node.replica().state().revision() == 0) {
+            throw new Problem(
+                    Problem.Type.UNAVAILABLE, "this node has no configuration yet; ask another, or try again later");
+        }
+        refresh();
+    }
+
+    /** Goes on from the node's present state, if the caller's token is still good. */
+    void refresh() {
+        advance();
+        caller.requireValid(state);
+    }
+
+    /** Goes on from the node's present state, whatever has become of the token: a write that was made must be answered. */
+    void advance() {
+        State present = node().replica().state();
+        if (present != state) {
+            state = present;
+            position = Tokens.of(present);
+        }
+    }
+
+    Confab confab() {
+        return scope.confab;
+    }
+
+    Node node() {
+        return scope.node;
+    }
+
+    Request request() {
+        return request;
+    }
+
+    Query query() {
+        return query;
+    }
+
+    ApiCaller caller() {
+        return caller;
+    }
+
+    /** The stored state: sealed, and without candidates and overrides. */
+    State state() {
+        return state;
+    }
+
+    /** The position of {@link #state}. */
+    Token position() {
+        return position;
+    }
+
+    /** Returns the position of that revision in the present epoch. */
+    Token position(long revision) {
+        return new Token(position.cluster(), position.epochCounter(), position.epochMark(), revision);
+    }
+
+    /** Whether the revision of that position counts in this cluster and epoch. */
+    boolean isOfThisEpoch(Token other) {
+        return other.equals(position(other.revision()));
+    }
+
+    /** Returns a future that completes when this node has reached that position. */
+    CompletableFuture<Long> whenAtLeast(Token other) {
+        boolean isLaterEpoch = other.cluster() == position.cluster() && other.epochCounter() > position.epochCounter();
+        if (!isOfThisEpoch(other) && !isLaterEpoch) {
+            throw new Problem(
+                    Problem.Type.OTHER_EPOCH,
+                    "the position is of "
+                            + (other.cluster() == position.cluster()
+                                    ? "an epoch before the cluster was restored or recovered"
+                                    : "another cluster")
+                            + ", so nothing was done; read again");
+        }
+        return confab().awaitAtLeast(other, timeout());
+    }
+
+    /** How long it may wait for the cluster. */
+    Duration timeout() {
+        return timeout.orElse(TIMEOUT);
+    }
+
+    /** The namespace of the path, which the caller may read. */
+    String readableNamespace() {
+        return requireReadable(query.part("namespace"));
+    }
+
+    /** Returns the name if a namespace can have it. */
+    static String namespace(String name) {
+        return SystemNamespaces.requireFree(NameRules.requireNamespace(name));
+    }
+
+    /** Takes a namespace, or {@link Grant#EVERYTHING}. */
+    boolean mayRead(String namespace) {
+        return caller.denial(state, Right.READ, namespace).isEmpty();
+    }
+
+    String requireReadable(String namespace) {
+        Optional<Problem> denial = caller.denial(state, Right.READ, namespace(namespace));
+        if (denial.isPresent()) {
+            throw denial.get();
+        }
+        return namespace;
+    }
+
+    void requireAnyRight() {
+        if (!caller.hasAnyRight(state)) {
+            String principal = caller.principals().get(0);
+            throw new Problem(
+                    Problem.Type.DENIED,
+                    principal
+                            + " has no grant, nor has one of its groups; an administrator can give one with: confab access grant");
+        }
+    }
+
+    /** The author of its writes, with the reason and the timeout of the request. */
+    Author author() {
+        return AuthorAccess.AUTHOR
+                .get()
+                .forCall(
+                        caller.author(query.find("as")),
+                        query.find("because").orElse(""),
+                        timeout.orElse(null),
+                        caller.ownsNode());
+    }
+
+    CompletableFuture<Void> readBody() {
+        if (!request.header("content-encoding").orElse("identity").equalsIgnoreCase("identity")) {
+            throw new IllegalArgumentException("the body must not be compressed");
+        }
+        return request.body().get().thenAccept(bytes -> body = bytes);
+    }
+
+    String bodyText() {
+        return Query.utf8("the body", body);
+    }
+
+    /** The body, which may have no other members than these. */
+    JsonObject body(String... members) {
+        return JsonObject.parse(bodyText()).only(members);
+    }
+
+    static Response ok(Map<String, ?> json) {
+        return Response.of(200, Response.JSON, Json.write(json) + "\n");
+    }
+
+    /**
+     * Returns an answer whose body is made once for all who get it at the same time. The caller's rights must have been checked.
+     *
+     * @param version what the body depends on besides the URL
+     */
+    Response shared(String contentType, Object version, Supplier<String> text) {
+        byte[] bytes = scope.bodies.get(
+                version + " " + request.target(), absent -> text.get().getBytes(UTF_8));
+        return new Response(200, Map.of("Content-Type", contentType), bytes);
+    }
+
+    /** Adds how far the node was, and whether it is in touch with the cluster. */
+    Response withHeaders(Response response) {
+        return response.with("Confab-Position", position.toString())
+                .with(
+                        "Confab-Connection",
+                        node().nodeHealth().connection().name().toLowerCase(Locale.ROOT));
+    }
+}

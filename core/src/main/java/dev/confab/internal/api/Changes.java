@@ -1,0 +1,143 @@
+package dev.confab.internal.api;
+
+import dev.confab.internal.http.Response;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.replica.RecentCommit;
+import dev.confab.internal.state.Change;
+import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.State;
+import dev.confab.model.Token;
+import dev.confab.model.VersionedValue;
+import dev.confab.runtime.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The commits of one namespace after a position, in order. If the node does not remember them, the complete state takes their place. */
+final class Changes implements Poll {
+    private final Call call;
+    private final String namespace;
+    private final Predicate<String> isWatched;
+    private final Connection connection;
+
+    /** Up to where the client knows all that matters. It moves on past other commits, so a long wait needs none that are forgotten. */
+    private Token known;
+
+    Changes(Call call) {
+        Optional<String> key = call.query().find("key");
+        String prefix = call.query().find("prefix").orElse("");
+        this.call = call;
+        this.namespace = call.readableNamespace();
+        this.isWatched =
+                name -> name.startsWith(prefix) && key.map(name::equals).orElse(true);
+        this.connection = call.node().nodeHealth().connection();
+        this.known = call.query().position("after").orElse(Token.NOWHERE);
+    }
+
+    @Override
+    public List<String> namespaces() {
+        return List.of(namespace);
+    }
+
+    /** It also answers when the node loses or finds its cluster, so that the client can tell silence from isolation. */
+    @Override
+    public @Nullable Response poll(boolean isLast) {
+        call.requireReadable(namespace);
+        Token from = known;
+        List<RecentCommit> commits = call.isOfThisEpoch(from) ? commitsAfter(from.revision()) : null;
+        if (commits == null) {
+            known = call.position();
+            return answer(from, () -> List.of(completeState()));
+        }
+        known = from.revision() > call.state().revision() ? from : call.position();
+        boolean hasNews =
+                !commits.isEmpty() || connection != call.node().nodeHealth().connection();
+        return hasNews || isLast
+                ? answer(from, () -> commits.stream().map(this::event).toList())
+                : null;
+    }
+
+    /** Those up to the call's state that changed a watched key; null if some are forgotten. */
+    private @Nullable List<RecentCommit> commitsAfter(long revision) {
+        State state = call.state();
+        long last = state.namespace(namespace).revision();
+        if (last <= revision) {
+            return List.of();
+        }
+        List<RecentCommit> recent =
+                call.node().replica().after(revision, Long.MAX_VALUE).orElse(List.of());
+        if (recent.isEmpty()
+                || !recent.get(0).head().epoch().equals(state.head().epoch())) {
+            return null;
+        }
+        return recent.stream()
+                .takeWhile(commit -> commit.revision() <= last)
+                .filter(commit ->
+                        commit.grouped().byKey(namespace).keySet().stream().anyMatch(isWatched))
+                .toList();
+    }
+
+    private Response answer(Token from, Supplier<List<Map<String, Object>>> events) {
+        return call.shared(
+                Response.JSON,
+                List.of(from, known),
+                () -> Json.write(Json.object(
+                                "position",
+                                known,
+                                "sealed",
+                                Shapes.onlyIf(call.state().seals().covers(namespace)),
+                                "events",
+                                events.get()))
+                        + "\n");
+    }
+
+    private Map<String, Object> event(RecentCommit recent) {
+        Commit commit = recent.commit();
+        List<Map<String, Object>> changes = new ArrayList<>();
+        recent.grouped().byKey(namespace).forEach((key, index) -> {
+            if (isWatched.test(key)) {
+                Change change = commit.changes().get(index);
+                changes.add(Json.object(
+                        "key",
+                        key,
+                        "before",
+                        recent.replaced(index).map(VersionedValue::value),
+                        "after",
+                        change.value(),
+                        "version",
+                        change.version()));
+            }
+        });
+        return Json.object(
+                "kind",
+                "commit",
+                "revision",
+                commit.revision(),
+                "time",
+                commit.time(),
+                "author",
+                commit.author(),
+                "reason",
+                commit.reason(),
+                "changes",
+                changes);
+    }
+
+    private Map<String, Object> completeState() {
+        Map<String, String> values = call.state().namespace(namespace).toMap();
+        values.keySet().removeIf(isWatched.negate());
+        return Json.object(
+                "kind",
+                "state",
+                "revision",
+                call.state().revision(),
+                "time",
+                call.state().time(),
+                "values",
+                values);
+    }
+}

@@ -1,0 +1,72 @@
+package dev.confab.internal.api;
+
+import dev.confab.Author;
+import dev.confab.Confab;
+import dev.confab.access.Grant;
+import dev.confab.access.InvalidTokenException;
+import dev.confab.access.Right;
+import dev.confab.internal.node.Node;
+import dev.confab.internal.state.State;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Who has a token from a file. The voters see only the node's certificate, so the token's rights are checked here alone.
+ *
+ * @param rights at least one, all of one name
+ */
+record FileTokenCaller(Confab confab, Node node, List<TokenFile> rights, BooleanSupplier isInFile)
+        implements ApiCaller {
+    @Override
+    public List<String> principals() {
+        return List.of("token:" + name());
+    }
+
+    @Override
+    public Optional<Problem> denial(State state, Right right, String namespace) {
+        if (rights.stream().noneMatch(token -> token.allows(right, namespace))) {
+            String has = rights.stream()
+                    .map(token -> token.right() + " on " + String.join(", ", token.prefixes()))
+                    .collect(Collectors.joining(" and "));
+            String detail = "the token " + name() + " needs " + right + " on "
+                    + (namespace.equals(Grant.EVERYTHING) ? "everything" : namespace) + ", but has " + has
+                    + "; its rights are options of the node that serves the API";
+            return Optional.of(Problem.denied(principals().get(0), namespace, right, detail));
+        }
+        return ApiCaller.isEnforced(state)
+                ? ApiCaller.byGrants(state, node.permissions().self(), right, namespace)
+                : Optional.empty();
+    }
+
+    @Override
+    public List<Grant> grants(State state) {
+        return rights.stream()
+                .flatMap(token -> token.prefixes().stream()
+                        .map(prefix -> new Grant(principals().get(0), prefix, token.right())))
+                .toList();
+    }
+
+    @Override
+    public Author author(Optional<String> name) {
+        return confab.as(name.map(said -> said.replace("(via", "[via") + " (via " + name() + ")")
+                .orElse(name()));
+    }
+
+    @Override
+    public boolean isKnownToVoters() {
+        return false;
+    }
+
+    @Override
+    public void requireValid(State state) {
+        if (!isInFile.getAsBoolean()) {
+            throw new InvalidTokenException("the token is no longer in its file");
+        }
+    }
+
+    private String name() {
+        return rights.get(0).name();
+    }
+}

@@ -1,0 +1,58 @@
+package dev.confab.internal.api;
+
+import dev.confab.Confab;
+import dev.confab.access.InvalidTokenException;
+import dev.confab.internal.http.HttpHandler;
+import dev.confab.internal.http.Request;
+import dev.confab.internal.http.Response;
+import dev.confab.internal.node.Node;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds out from its bearer token who sent a request, and passes it on to the {@link Operations}. Thread-safe. */
+record Gate(Confab confab, Node node, FileTokens tokens, Operations operations) implements HttpHandler {
+    private static final Pattern BEARER = Pattern.compile("(?i)Bearer +(\\S+)");
+
+    @Override
+    public CompletableFuture<Response> answer(Request request) {
+        return caller(request)
+                .thenCompose(caller -> operations.answer(request, caller))
+                .exceptionally(Operations::failed);
+    }
+
+    @Override
+    public Response refusal(int status, String reason) {
+        return Problem.ofServer(status, reason).toResponse();
+    }
+
+    private CompletableFuture<ApiCaller> caller(Request request) {
+        Matcher bearer = BEARER.matcher(request.header("authorization").orElse(""));
+        if (!bearer.matches()) {
+            return refused("every request needs one header Authorization: Bearer TOKEN");
+        }
+        String token = bearer.group(1);
+        String hash = FileTokens.hash(token);
+        List<TokenFile> rights = tokens.rightsOf(hash);
+        if (!rights.isEmpty()) {
+            return CompletableFuture.completedFuture(new FileTokenCaller(
+                    confab, node, rights, () -> tokens.rightsOf(hash).equals(rights)));
+        }
+        if (!node.permissions().verifier().hasIssuers()
+                || token.chars().filter(c -> c == '.').count() != 2) {
+            return refused("the token is in none of this node's token files"
+                    + (node.permissions().verifier().hasIssuers()
+                            ? ", and is no JWT"
+                            : ", and the node has no issuer of JWTs"));
+        }
+        return node.permissions()
+                .verifier()
+                .verifyWithExpiry(token)
+                .thenApply(verified -> new JwtCaller(confab, token, verified));
+    }
+
+    private static CompletableFuture<ApiCaller> refused(String why) {
+        return CompletableFuture.failedFuture(new InvalidTokenException(why));
+    }
+}

@@ -1,0 +1,43 @@
+package dev.confab.internal.api;
+
+import dev.confab.ConfigMap;
+import dev.confab.access.Right;
+import dev.confab.internal.json.Json;
+import dev.confab.model.Outcome;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+/** Lists, sets and removes the labels of a namespace. */
+final class LabelOperations {
+    private LabelOperations() {}
+
+    static Map<String, ?> list(Call call) {
+        String namespace = call.readableNamespace();
+        return Json.object(
+                "namespace", namespace, "labels", call.confab().map(namespace).labels());
+    }
+
+    static Map<String, ?> set(Call call) {
+        return write(call, (map, label) -> {
+            long revision = call.query().number("revision").orElse(call.state().revision());
+            Long before = map.labels().get(label);
+            return call.query().is("move") && before != null
+                    ? map.moveLabel(label, before, revision)
+                    : map.label(label, revision);
+        });
+    }
+
+    static Map<String, ?> remove(Call call) {
+        return write(call, ConfigMap::removeLabel);
+    }
+
+    private static Map<String, ?> write(Call call, BiFunction<ConfigMap, String, CompletableFuture<Outcome>> change) {
+        String namespace = call.query().part("namespace");
+        Write write = new Write(call).needs(Right.WRITE, namespace);
+        Conditions.of(call).requireNone();
+        return write.committed(
+                change.apply(call.author().map(namespace), call.query().require("label"))
+                        .join());
+    }
+}

@@ -1,0 +1,119 @@
+package dev.confab.internal.api;
+
+import dev.confab.LayeredMap;
+import dev.confab.access.Right;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.replica.Layers;
+import dev.confab.internal.seal.Keyring;
+import dev.confab.internal.state.State;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Reads of an application's layers, as {@link Confab#layered} has them. */
+final class LayerReads {
+    private LayerReads() {}
+
+    static Poll values(Call call) {
+        Layers layers = layers(call);
+        return new TaggedRead(
+                call,
+                layers.namespaces(),
+                () -> {
+                    State state = call.state();
+                    requireReadable(call, layers);
+                    long revision = layers.namespaces().stream()
+                            .mapToLong(name -> Reads.revision(state, name))
+                            .max()
+                            .orElse(0);
+                    return Optional.of(Reads.values(
+                            call,
+                            revision,
+                            () -> LayeredValues.of(layers, Keyring.EMPTY, state)
+                                    .values()
+                                    .toMap(),
+                            members(call, layers)));
+                },
+                "");
+    }
+
+    /** For each key of any layer, what each layer has, and which of them counts. */
+    static Map<String, ?> origins(Call call) {
+        Layers layers = layers(call);
+        requireReadable(call, layers);
+        LayeredValues values = LayeredValues.of(layers, Keyring.EMPTY, call.state());
+        Map<String, Object> keys = new TreeMap<>();
+        layers.namespaces()
+                .forEach(layer -> call.state()
+                        .namespace(layer)
+                        .keys()
+                        .forEach(key -> keys.computeIfAbsent(key, absent -> origin(values, key))));
+        return Shapes.with(members(call, layers), "keys", keys);
+    }
+
+    private static Map<String, Object> origin(LayeredValues values, String key) {
+        List<Map<String, Object>> held = new ArrayList<>();
+        values.forEachLayer(
+                key,
+                (layer, stored) ->
+                        held.add(Json.object("layer", layer, "value", stored.value(), "revision", stored.revision())));
+        String counting = values.counting(key);
+        return Json.object(
+                "from",
+                counting == null ? null : values.layerNameOf(counting),
+                "spelled",
+                key.equals(counting) ? null : counting,
+                "held",
+                held);
+    }
+
+    private static Map<String, Object> members(Call call, Layers layers) {
+        return Json.object(
+                "namespace",
+                call.query().part("namespace"),
+                "layers",
+                layers.namespaces(),
+                "sealedLayers",
+                layers.namespaces().stream()
+                        .filter(call.state().seals()::covers)
+                        .toList());
+    }
+
+    private static Layers layers(Call call) {
+        String namespace = call.readableNamespace();
+        Set<String> names = new LinkedHashSet<>();
+        for (int end = namespace.length(); end > 0; end = namespace.lastIndexOf('/', end - 1)) {
+            names.add(Call.namespace(namespace.substring(0, end)));
+        }
+        names.add(LayeredMap.GLOBAL);
+        for (String left : call.query().all("without")) {
+            if (left.equals(namespace) || !names.remove(left)) {
+                throw new IllegalArgumentException(
+                        "without must be one of the lower layers of " + names + ", was " + Query.quoted(left));
+            }
+        }
+        return new Layers(List.of(), List.copyOf(names));
+    }
+
+    /** A grant on a lower layer also covers its other applications, so a layer without keys needs none. No layer is left out in silence. */
+    private static void requireReadable(Call call, Layers layers) {
+        call.readableNamespace();
+        for (String layer : layers.namespaces()) {
+            Problem denial = call.state().namespace(layer).size() == 0
+                    ? null
+                    : call.caller().denial(call.state(), Right.READ, layer).orElse(null);
+            if (denial != null) {
+                throw Problem.denied(
+                        denial.members().text("principal"),
+                        layer,
+                        Right.READ,
+                        denial.detail() + ". Or leave that layer out: without=" + layer);
+            }
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package dev.confab.internal.api;
+
+import dev.confab.Author;
+import dev.confab.Confab;
+import dev.confab.internal.http.Request;
+import dev.confab.internal.http.Response;
+import dev.confab.internal.node.Node;
+import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.state.access.Caller;
+import java.util.List;
+
+/** The operations on a node of this process, without HTTP, for the program that owns the node. Thread-safe. */
+public final class LocalApi implements AutoCloseable {
+    private final Operations operations;
+    private final MemberCaller caller;
+
+    /**
+     * Makes one that writes as that author.
+     *
+     * @param principals the user and the groups of the author's token, as the leader names them; empty without a token
+     */
+    public LocalApi(Confab confab, Author author, List<String> principals) {
+        Node node = NodeAccess.CONFAB.get().node(confab);
+        Caller byCertificate =
+                node.permissions().voters().isSet() ? node.permissions().self() : null;
+        this.operations = new Operations(confab, node, Waits.WAITS_MAX);
+        this.caller = new MemberCaller(
+                author,
+                principals.isEmpty()
+                        ? byCertificate
+                        : Caller.ofToken(principals.get(0), principals.subList(1, principals.size())));
+    }
+
+    /** Blocks until the operation has ended. */
+    public Response answer(Request request) {
+        return operations.answer(request, caller).join();
+    }
+
+    @Override
+    public void close() {
+        operations.close();
+    }
+}

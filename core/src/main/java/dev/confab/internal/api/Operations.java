@@ -1,0 +1,126 @@
+package dev.confab.internal.api;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.confab.Confab;
+import dev.confab.internal.concurrent.Failures;
+import dev.confab.internal.concurrent.InFlight;
+import dev.confab.internal.http.Request;
+import dev.confab.internal.http.Response;
+import dev.confab.internal.http.Workers;
+import dev.confab.internal.node.Node;
+import dev.confab.internal.text.Log;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Runs the operation that a request names, for a caller who is known. Reads from memory never queue behind writes. Thread-safe. */
+final class Operations {
+    /** How many operations may block at a time, as writes do without a quorum, and how many may queue behind them. */
+    static final int BLOCKING_MAX = 32;
+
+    static final int QUEUED_MAX = 256;
+
+    private static final Log log = Log.of(Operations.class);
+    private static final Duration CLOSE_MAX = Duration.ofSeconds(2);
+
+    private final Call.Scope scope;
+    private final Waits waits;
+    private final Workers reads = new Workers("confab-http-api-reads", 2, Waits.WAITS_MAX);
+    private final Workers blocking = new Workers("confab-http-api-writes", BLOCKING_MAX, QUEUED_MAX);
+    private final InFlight inFlight = new InFlight();
+
+    Operations(Confab confab, Node node, int waitsMax) {
+        this.scope = new Call.Scope(
+                confab,
+                node,
+                Caffeine.newBuilder().executor(Runnable::run).weakValues().build());
+        this.waits = new Waits(node, waitsMax);
+    }
+
+    /** Does not block, and the future does not fail. */
+    CompletableFuture<Response> answer(Request request, ApiCaller caller) {
+        return inFlight.run(
+                        () -> CompletableFuture.supplyAsync(() -> route(request, caller), reads)
+                                .thenCompose(Function.identity()),
+                        Waits::closing)
+                .exceptionally(Operations::failed);
+    }
+
+    static Response failed(Throwable failure) {
+        Problem problem = Problem.of(failure);
+        if (problem.type() == Problem.Type.INTERNAL) {
+            log.error("an operation failed; please report this", Failures.unwrap(failure));
+        }
+        return problem.toResponse();
+    }
+
+    private CompletableFuture<Response> route(Request request, ApiCaller caller) {
+        String path = Objects.requireNonNullElse(request.target().getRawPath(), "");
+        String method = request.method().equals("HEAD") ? "GET" : request.method();
+        List<Route> routes = Routes.at(path);
+        Optional<Route> route =
+                routes.stream().filter(each -> each.method().equals(method)).findFirst();
+        if (routes.isEmpty()) {
+            throw new Problem(
+                    Problem.Type.NOT_FOUND,
+                    "no operation has this path; paths look like /v1/namespaces/prod/acme and /v1/keys/prod/acme/timeout");
+        } else if (route.isEmpty()) {
+            String allowed = routes.stream().map(Route::method).collect(Collectors.joining(", "));
+            return CompletableFuture.completedFuture(
+                    new Problem(Problem.Type.METHOD_NOT_ALLOWED, "this path takes " + allowed)
+                            .toResponse()
+                            .with("Allow", allowed));
+        }
+        Call call = new Call(scope, request, new Query(route.get(), request.target()), caller);
+        if (!route.get().path().equals(Routes.CALLER)) {
+            call.requireAnyRight();
+        }
+        return start(route.get(), call).thenApply(call::withHeaders);
+    }
+
+    private CompletableFuture<Response> start(Route route, Call call) {
+        CompletableFuture<?> ready = call.query()
+                .position("atLeast")
+                .map(call::whenAtLeast)
+                .orElseGet(() -> CompletableFuture.completedFuture(0L));
+        if (route.kind() == Route.Kind.WITH_BODY) {
+            ready = ready.thenCompose(reached -> call.readBody());
+        }
+        return route.kind() == Route.Kind.MEMORY && ready.isDone()
+                ? ready.thenCompose(done -> run(route, call))
+                : ready.thenComposeAsync(
+                        done -> run(route, call), route.kind() == Route.Kind.MEMORY ? reads : blocking);
+    }
+
+    private CompletableFuture<Response> run(Route route, Call call) {
+        call.refresh();
+        Duration time = route.kind() == Route.Kind.MEMORY
+                ? call.query().duration("wait", Waits.TIME_MAX).orElse(Duration.ZERO)
+                : Duration.ZERO;
+        Poll poll = route.handler().apply(call);
+        Response response = poll.poll(time.isZero());
+        return response == null ? waits.await(call, poll, time) : CompletableFuture.completedFuture(response);
+    }
+
+    /** Refuses further requests, ends the waits, and gives the other operations a moment to answer. */
+    void close() {
+        CompletableFuture<Void> drained = inFlight.drain();
+        waits.close();
+        try {
+            drained.get(CLOSE_MAX.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            log.debug("closing while operations are under way", e);
+        }
+        reads.close();
+        blocking.close();
+    }
+}

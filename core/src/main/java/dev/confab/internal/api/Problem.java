@@ -1,0 +1,194 @@
+package dev.confab.internal.api;
+
+import dev.confab.access.InvalidTokenException;
+import dev.confab.access.PermissionDeniedException;
+import dev.confab.access.Right;
+import dev.confab.history.HistoryGoneException;
+import dev.confab.internal.concurrent.Failures;
+import dev.confab.internal.http.Response;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
+import dev.confab.model.ClosedException;
+import dev.confab.model.IndeterminateWriteException;
+import dev.confab.model.InvalidValueException;
+import dev.confab.model.LimitExceededException;
+import dev.confab.model.NoQuorumException;
+import dev.confab.model.RulesUpgradeRequiredException;
+import dev.confab.model.StaleViewException;
+import dev.confab.replica.BoundExceededException;
+import dev.confab.rollout.RolloutException;
+import dev.confab.sealing.SealedException;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Why an operation failed, in the form of RFC 9457. Immutable. */
+public final class Problem extends RuntimeException {
+    public static final String CONTENT_TYPE = "application/problem+json";
+
+    private static final long serialVersionUID = 1L;
+    private static final String TYPE_PREFIX = "urn:confab:problem:";
+
+    /** One for each thing that a client can do about it. Their names are part of the API. */
+    public enum Type {
+        BAD_REQUEST(400),
+        INVALID_TOKEN(401),
+        DENIED(403),
+        NOT_FOUND(404),
+        METHOD_NOT_ALLOWED(405),
+        CONFLICT(409),
+        REFUSED(409),
+        RULES_UPGRADE_REQUIRED(409),
+        SEALED(409),
+        HISTORY_GONE(410),
+        PRECONDITION_FAILED(412),
+        OTHER_EPOCH(412),
+        TOO_LARGE(413),
+        INVALID_VALUE(422),
+        LIMIT_EXCEEDED(422),
+        INTERNAL(500),
+        NO_QUORUM(503),
+        UNAVAILABLE(503),
+        OUTCOME_UNKNOWN(504);
+
+        private final int status;
+
+        Type(int status) {
+            this.status = status;
+        }
+
+        String title() {
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+
+        String uri() {
+            return TYPE_PREFIX + title().replace(' ', '-');
+        }
+    }
+
+    private final Type type;
+    private final int status;
+    private final transient Map<String, ? extends @Nullable Object> members;
+
+    public Problem(Type type, String detail) {
+        this(type, detail, Map.of());
+    }
+
+    Problem(Type type, String detail, Map<String, ?> members) {
+        this(type, type.status, detail, members);
+    }
+
+    private Problem(Type type, int status, String detail, Map<String, ? extends @Nullable Object> members) {
+        super(detail, null, false, false);
+        this.type = type;
+        this.status = status;
+        this.members = members;
+    }
+
+    /** Returns the problem that an exception of the library stands for, with its message. */
+    public static Problem of(Throwable thrown) {
+        Throwable failure = Failures.unwrap(thrown);
+        String detail = failure.getMessage() == null ? failure.toString() : failure.getMessage();
+        if (failure instanceof Problem problem) {
+            return problem;
+        } else if (failure instanceof PermissionDeniedException denied) {
+            return denied(denied.principal(), denied.namespace(), denied.right(), detail);
+        } else if (failure instanceof InvalidValueException invalid) {
+            return new Problem(
+                    Type.INVALID_VALUE,
+                    detail,
+                    Json.object("violations", Shapes.violations(invalid.violations()), "count", invalid.count()));
+        } else if (failure instanceof HistoryGoneException gone) {
+            return new Problem(Type.HISTORY_GONE, detail, Json.object("oldestReadable", gone.oldestReadable()));
+        }
+        return new Problem(typeOf(failure), detail);
+    }
+
+    private static Type typeOf(Throwable failure) {
+        if (failure instanceof IllegalArgumentException) {
+            return Type.BAD_REQUEST;
+        } else if (failure instanceof InvalidTokenException) {
+            return Type.INVALID_TOKEN;
+        } else if (failure instanceof NoQuorumException) {
+            return Type.NO_QUORUM;
+        } else if (failure instanceof IndeterminateWriteException) {
+            return Type.OUTCOME_UNKNOWN;
+        } else if (failure instanceof RulesUpgradeRequiredException) {
+            return Type.RULES_UPGRADE_REQUIRED;
+        } else if (failure instanceof SealedException) {
+            return Type.SEALED;
+        } else if (failure instanceof LimitExceededException exceeded) {
+            return exceeded.isTemporary() ? Type.UNAVAILABLE : Type.LIMIT_EXCEEDED;
+        } else if (failure instanceof BoundExceededException) {
+            return Type.LIMIT_EXCEEDED;
+        } else if (failure instanceof StaleViewException
+                || failure instanceof ClosedException
+                || failure instanceof RejectedExecutionException) {
+            return Type.UNAVAILABLE;
+        }
+        return failure instanceof IllegalStateException || failure instanceof RolloutException
+                ? Type.REFUSED
+                : Type.INTERNAL;
+    }
+
+    /** Reads what {@link #json} wrote. A type of a later release counts as a refusal. */
+    public static Problem read(JsonObject json) {
+        Type type = Stream.of(Type.values())
+                .filter(known -> known.uri().equals(json.text("type")))
+                .findFirst()
+                .orElse(Type.REFUSED);
+        return new Problem(type, type.status, json.text("detail"), json.members());
+    }
+
+    /** Returns the problem of a request that the HTTP server has refused itself. */
+    static Problem ofServer(int status, String detail) {
+        Type type = switch (status) {
+            case 413, 414, 431 -> Type.TOO_LARGE;
+            case 500 -> Type.INTERNAL;
+            case 503 -> Type.UNAVAILABLE;
+            default -> Type.BAD_REQUEST;
+        };
+        return new Problem(type, status, detail, Map.of());
+    }
+
+    static Problem denied(String principal, String namespace, Right right) {
+        return of(new PermissionDeniedException(principal, namespace, right));
+    }
+
+    static Problem denied(String principal, String namespace, Right right, String detail) {
+        return new Problem(
+                Type.DENIED, detail, Json.object("principal", principal, "namespace", namespace, "right", right));
+    }
+
+    public Type type() {
+        return type;
+    }
+
+    public String detail() {
+        return String.valueOf(getMessage());
+    }
+
+    /** The members that its type adds. */
+    public JsonObject members() {
+        return JsonObject.parse(Json.write(members));
+    }
+
+    Map<String, @Nullable Object> json() {
+        Map<String, @Nullable Object> json = new LinkedHashMap<>(
+                Json.object("type", type.uri(), "title", type.title(), "status", status, "detail", detail()));
+        json.putAll(members);
+        return json;
+    }
+
+    Response toResponse() {
+        Response response = Response.of(status, CONTENT_TYPE, Json.write(json()) + "\n");
+        return switch (status) {
+            case 401 -> response.with("WWW-Authenticate", "Bearer");
+            case 503 -> response.with("Retry-After", "1");
+            default -> response;
+        };
+    }
+}

@@ -1,0 +1,165 @@
+package dev.confab.internal.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.confab.internal.text.Escapes;
+import dev.confab.model.Token;
+import dev.confab.schema.Violation;
+import dev.confab.settings.ValueType;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The parameters of a request, from its path and its query. A malformed one is an {@link IllegalArgumentException}. Immutable. */
+final class Query {
+    /** Those that every route has. */
+    static final List<String> COMMON = List.of("atLeast", "timeout");
+
+    private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");
+
+    private final Matcher path;
+    private final Map<String, List<String>> values = new HashMap<>();
+
+    /** Refuses a parameter that the route does not have: a mistyped {@code dryRun} must not write. */
+    Query(Route route, URI target) {
+        this.path = route.pattern().matcher(target.getRawPath());
+        if (!path.matches()) {
+            throw new IllegalStateException(route.path() + " is another route");
+        }
+        List<String> known =
+                Stream.concat(route.parameters().stream(), COMMON.stream()).toList();
+        for (String pair : Objects.requireNonNullElse(target.getRawQuery(), "").split("&", -1)) {
+            String[] parts = pair.replace('+', ' ').split("=", 2);
+            if (known.contains(parts[0])) {
+                values.computeIfAbsent(parts[0], name -> new ArrayList<>())
+                        .add(parts.length == 2 ? decoded(parts[1]) : "");
+            } else if (!pair.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "expected the parameters " + String.join(", ", known) + ", found " + quoted(parts[0]));
+            }
+        }
+    }
+
+    /** A part of the path. */
+    String part(String name) {
+        return decoded(path.group(name));
+    }
+
+    List<String> all(String name) {
+        return values.getOrDefault(name, List.of());
+    }
+
+    Optional<String> find(String name) {
+        if (all(name).size() > 1) {
+            throw new IllegalArgumentException("the parameter " + name + " must be given once, was "
+                    + all(name).size() + " times");
+        }
+        return all(name).stream().findFirst();
+    }
+
+    String require(String name) {
+        return find(name).orElseThrow(() -> new IllegalArgumentException("the parameter " + name + " must be given"));
+    }
+
+    /** False if it is missing; the name alone means true. */
+    boolean is(String name) {
+        String text = find(name).orElse("false");
+        if (!text.matches("(?i)true|false|")) {
+            throw new IllegalArgumentException(name + " must be true or false, was " + quoted(text));
+        }
+        return !text.equalsIgnoreCase("false");
+    }
+
+    Optional<Long> number(String name) {
+        return find(name).map(text -> number(name, text));
+    }
+
+    static long number(String name, String text) {
+        if (!text.matches("\\d{1,18}")) {
+            throw new IllegalArgumentException(name + " must be a whole number, was " + quoted(text));
+        }
+        return Long.parseLong(text);
+    }
+
+    Optional<Duration> duration(String name, Duration max) {
+        Optional<Duration> time = find(name).map(text -> duration(name, text));
+        if (time.filter(given -> given.compareTo(max) > 0).isPresent()) {
+            throw new IllegalArgumentException(
+                    name + " must be at most " + max.toSeconds() + "s, was " + quoted(require(name)));
+        }
+        return time;
+    }
+
+    /** A number alone is refused, since settings take it for milliseconds and most clients mean seconds. */
+    static Duration duration(String name, String text) {
+        String expected = name + " must be a time with its unit, such as 500ms, 30s or PT5M, was " + quoted(text);
+        try {
+            Duration time = ValueType.of(Duration.class).decode(text);
+            if (!time.isNegative() && (time.isZero() || text.chars().anyMatch(Character::isLetter))) {
+                return time;
+            }
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(expected, e);
+        }
+        throw new IllegalArgumentException(expected);
+    }
+
+    static Instant time(String name, String text) {
+        try {
+            OffsetDateTime time = OffsetDateTime.parse(text);
+            if (time.getYear() >= 0 && time.getYear() <= 9999) {
+                return time.toInstant();
+            }
+            throw new DateTimeException("the year has more than four digits");
+        } catch (DateTimeException e) {
+            throw new IllegalArgumentException(
+                    name + " must be a time such as 2026-12-24T18:00:00Z, was " + quoted(text)
+                            + "; in a URL, write + as %2B",
+                    e);
+        }
+    }
+
+    Optional<Token> position(String name) {
+        return find(name).map(text -> position(name, text));
+    }
+
+    /** Takes it also as an ETag, with its quotes. */
+    static Token position(String name, String text) {
+        return Conditions.parse(text)
+                .orElseThrow(() -> new IllegalArgumentException(name + " must be a position as the API gives it, "
+                        + Token.LENGTH + " characters and no revision, was " + quoted(text)));
+    }
+
+    /** Decodes bytes as UTF-8, and refuses others instead of replacing them. */
+    static String utf8(String what, byte[] bytes) {
+        try {
+            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException(what + " must be UTF-8 text, but is not; send binary data as Base64", e);
+        }
+    }
+
+    static String quoted(String text) {
+        return Escapes.json(Violation.abbreviated(text));
+    }
+
+    private static String decoded(String text) {
+        return ESCAPES.matcher(text)
+                .replaceAll(escapes -> Matcher.quoteReplacement(
+                        utf8("the URL", HexFormat.of().parseHex(escapes.group().replace("%", "")))));
+    }
+}

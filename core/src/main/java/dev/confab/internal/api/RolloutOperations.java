@@ -1,0 +1,196 @@
+package dev.confab.internal.api;
+
+import dev.confab.Rollout;
+import dev.confab.RolloutControl;
+import dev.confab.access.Right;
+import dev.confab.internal.http.Response;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.rollout.RolloutStatuses;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.model.Condition;
+import dev.confab.model.Outcome;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.Evidence;
+import dev.confab.rollout.RolloutException;
+import dev.confab.rollout.RolloutPreview;
+import dev.confab.rollout.RolloutStatus;
+import dev.confab.rollout.Step;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Lists, starts and steers rollouts. */
+final class RolloutOperations {
+    private RolloutOperations() {}
+
+    /** Those in a namespace that the caller may read. */
+    static Map<String, ?> list(Call call) {
+        boolean onlyOpen = call.query().is("open");
+        return Json.object(
+                "rollouts",
+                call.confab().rollouts().stream()
+                        .filter(rollout -> (rollout.phase().isOpen() || !onlyOpen)
+                                && rollout.namespaces().stream().anyMatch(call::mayRead))
+                        .map(rollout -> json(call, rollout))
+                        .toList());
+    }
+
+    /** Waits until it has ended. */
+    static Poll read(Call call) {
+        return new Poll() {
+            @Override
+            public @Nullable Response poll(boolean isLast) {
+                RolloutRecord rollout = readable(call);
+                return isLast || !rollout.progress().phase().isOpen()
+                        ? Call.ok(json(call, call.confab().rollout(rollout.id()).status()))
+                        : null;
+            }
+
+            @Override
+            public List<String> namespaces() {
+                return List.of(SystemNamespaces.ROLLOUTS);
+            }
+        };
+    }
+
+    static Map<String, ?> evidence(Call call) {
+        Evidence evidence =
+                call.confab().rollout(readable(call).id()).evidence().join();
+        Map<String, Long> wellMillis = new TreeMap<>();
+        evidence.well().forEach((node, time) -> wellMillis.put(node, time.toMillis()));
+        return Json.object(
+                "wellMillis",
+                wellMillis,
+                "unwell",
+                evidence.unwell(),
+                "pending",
+                evidence.pending(),
+                "silent",
+                evidence.silent());
+    }
+
+    static Map<String, ?> start(Call call) {
+        JsonObject body = call.body("namespaces", "steps", "observe", "paused", "requests", "labels");
+        Write write = new Write(call);
+        Rollout rollout = plan(call.author().rollout(), body);
+        Map<String, JsonObject> named = body.objectsByName("namespaces");
+        named.forEach((namespace, changes) -> {
+            changes.only("values").textsOrNulls("values").forEach((key, value) -> {
+                write.needs(Right.WRITE, namespace);
+                var unused = value == null ? rollout.remove(namespace, key) : rollout.put(namespace, key, value);
+            });
+            call.requireReadable(namespace);
+        });
+        Optional<Long> revision = Conditions.of(call).revision();
+        Supplier<List<Condition>> conditions = () -> revision.map(seen -> Imports.conditions(
+                        call, write, List.copyOf(named.keySet()), List.copyOf(write.namespaces()), seen))
+                .orElse(List.of());
+        conditions.get().forEach(condition -> rollout.ifRevision(condition.namespace(), revision.orElseThrow()));
+        RolloutPreview preview = rollout.preview();
+        Map<String, Object> answer = write.isDryRun()
+                ? write.tried(preview.failure().map(Problem::of), preview.changes())
+                : started(call, rollout, conditions);
+        return write.withRollouts(Shapes.with(answer, "plan", preview.plan()), other -> false);
+    }
+
+    private static Map<String, Object> started(Call call, Rollout rollout, Supplier<List<Condition>> conditions) {
+        try {
+            String id = rollout.start().join();
+            call.advance();
+            return Json.object("id", id, "position", call.position());
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof RolloutException) {
+                call.advance();
+                var unused = conditions.get(); // throws if one of them is the cause
+            }
+            throw e;
+        }
+    }
+
+    private static Rollout plan(Rollout rollout, JsonObject body) {
+        Audience audience = body.is("requests") ? Audience.requests() : Audience.nodes();
+        for (Map.Entry<String, String> label : body.textsByName("labels").entrySet()) {
+            audience = audience.label(label.getKey(), label.getValue());
+        }
+        rollout.to(audience).steps(body.texts("steps").stream().map(Step::parse).toArray(Step[]::new));
+        body.findText("observe").ifPresent(time -> rollout.observe(Query.duration("observe", time)));
+        return body.is("paused") ? rollout.paused() : rollout;
+    }
+
+    static Map<String, ?> control(Call call) {
+        RolloutRecord record =
+                call.node().rollouts().statuses().recordOf(call.query().part("id"));
+        Write write = new Write(call);
+        record.namespaces().forEach(namespace -> write.needs(Right.WRITE, namespace));
+        Conditions.of(call).requireNone();
+        RolloutControl rollout = call.author().rollout(record.id());
+        String action = call.query().part("action");
+        CompletableFuture<Outcome> outcome = switch (action) {
+            case "pause" -> rollout.pause();
+            case "resume" -> rollout.resume();
+            case "advance" -> rollout.advance();
+            case "promote" -> rollout.promote();
+            case "abort" -> rollout.abort();
+            default ->
+                throw new IllegalArgumentException(
+                        "the action must be pause, resume, advance, promote or abort, was " + Query.quoted(action));
+        };
+        return write.committed(outcome.join());
+    }
+
+    private static RolloutRecord readable(Call call) {
+        RolloutRecord rollout =
+                call.node().rollouts().statuses().recordOf(call.query().part("id"));
+        rollout.namespaces().forEach(call::requireReadable);
+        return rollout;
+    }
+
+    /** The candidates are compared as they are stored. A note may quote a value of any of its namespaces. */
+    private static Map<String, Object> json(Call call, RolloutStatus rollout) {
+        boolean readsAll = rollout.namespaces().stream().allMatch(call::mayRead);
+        State state = call.state();
+        List<Map<String, Object>> differences = rollout.namespaces().stream()
+                .filter(namespace -> call.mayRead(namespace)
+                        && Rollouts.findOpen(state, rollout.id()).isPresent())
+                .map(namespace ->
+                        Shapes.difference(state, namespace, RolloutStatuses.changes(state, namespace, rollout.id())))
+                .toList();
+        return Shapes.with(
+                Shapes.notice(rollout),
+                "phase",
+                rollout.phase(),
+                "step",
+                rollout.step(),
+                "steps",
+                rollout.steps(),
+                "labels",
+                rollout.audience().labels(),
+                "observationMillis",
+                rollout.observation().toMillis(),
+                "started",
+                rollout.started(),
+                "reason",
+                rollout.reason(),
+                "revision",
+                rollout.revision(),
+                "note",
+                readsAll ? rollout.note() : "",
+                "summary",
+                readsAll ? rollout.toString() : "rollout " + rollout.id() + ", " + rollout.progress(),
+                "differences",
+                differences,
+                "nodes",
+                rollout.nodes(),
+                "otherNodes",
+                rollout.otherNodes());
+    }
+}

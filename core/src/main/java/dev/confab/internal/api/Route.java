@@ -1,0 +1,68 @@
+package dev.confab.internal.api;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * One operation and where it is. Immutable.
+ *
+ * @param path as in OpenAPI. A namespace and the id of a pending change may have slashes, plain or escaped
+ * @param parameters those of its query, besides the ones that every route has
+ */
+record Route(
+        String method,
+        String path,
+        List<String> parameters,
+        Route.Kind kind,
+        Function<Call, Poll> handler,
+        Pattern pattern) {
+    /** How an operation is run. */
+    enum Kind {
+        /** Answers from memory, and may wait for a change without a thread. */
+        MEMORY,
+        /** May block on the disk or on other nodes. */
+        BLOCKING,
+        /** Blocks, and reads the request's body. */
+        WITH_BODY
+    }
+
+    /** Returns a route whose handler decides when it has something to say. */
+    static Route waiting(String path, String parameters, Function<Call, Poll> handler) {
+        return of("GET " + path, parameters + " wait", Kind.MEMORY, handler);
+    }
+
+    /**
+     * Returns a route that answers with JSON.
+     *
+     * @param line the method and the path
+     * @param parameters their names, with blanks between them
+     */
+    static Route json(String line, String parameters, Kind kind, Function<Call, Map<String, ?>> handler) {
+        return of(line, parameters, kind, call -> isLast -> Call.ok(handler.apply(call)));
+    }
+
+    /** As {@link #json}, for an answer that changes only with the node's position, which is its ETag. */
+    static Route tagged(String path, String parameters, Kind kind, Function<Call, Map<String, ?>> handler) {
+        return of(
+                "GET " + path,
+                parameters,
+                kind,
+                call -> isLast -> Objects.requireNonNullElseGet(
+                        Conditions.of(call).answerWithoutBody(call.position()),
+                        () -> Conditions.tagged(Call.ok(handler.apply(call)), call.position())));
+    }
+
+    private static Route of(String line, String parameters, Kind kind, Function<Call, Poll> handler) {
+        String[] parts = line.split(" ", 2);
+        String regex =
+                parts[1].replaceAll("\\{(namespace|pending)}", "(?<$1>.+)").replaceAll("\\{(\\w+)}", "(?<$1>[^/]+)");
+        List<String> names = Stream.of(parameters.split(" ", -1))
+                .filter(name -> !name.isEmpty())
+                .toList();
+        return new Route(parts[0], parts[1], names, kind, handler, Pattern.compile(regex));
+    }
+}

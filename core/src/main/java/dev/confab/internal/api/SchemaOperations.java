@@ -1,0 +1,92 @@
+package dev.confab.internal.api;
+
+import dev.confab.ConfigSchema;
+import dev.confab.DryRun;
+import dev.confab.SchemaChange;
+import dev.confab.access.Right;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
+import dev.confab.model.InvalidValueException;
+import dev.confab.schema.Rule;
+import dev.confab.schema.Violation;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and changes the schema of a namespace. */
+final class SchemaOperations {
+    private SchemaOperations() {}
+
+    static Map<String, ?> read(Call call) {
+        String namespace = call.readableNamespace();
+        Map<String, String> rules = new LinkedHashMap<>();
+        call.state().schemaOf(namespace).rules().forEach(rule -> rules.put(rule.target(), rule.text()));
+        return Json.object(
+                "namespace",
+                namespace,
+                "rules",
+                rules,
+                "breaches",
+                Shapes.violations(call.author().schema(namespace).breaches()));
+    }
+
+    /** Sets the rules of the body, and removes those that are null in it. If it replaces, it also removes those that it does not name. */
+    static Map<String, ?> write(Call call, boolean isReplacing) {
+        String namespace = call.query().part("namespace");
+        JsonObject body = call.body("rules");
+        body.object("rules"); // a missing member must not remove all rules
+        Write write = new Write(call).needs(Right.SCHEMA, namespace);
+        long revision = Conditions.of(call).revision().orElseGet(() -> synced(call));
+        Rule[] wanted = wanted(
+                isReplacing ? List.of() : call.state().schemaOf(namespace).rules(), body.textsOrNulls("rules"));
+        boolean isForced = call.query().is("force");
+        ConfigSchema checked = call.author().schema(namespace).ifRevision(revision);
+        ConfigSchema schema = isForced ? checked.force() : checked;
+        if (!write.isDryRun()) {
+            SchemaChange change = schema.replace(wanted).join();
+            return Shapes.with(
+                    write.committed(change.outcome()),
+                    "breaches",
+                    isForced ? Shapes.violations(change.breaches()) : null);
+        }
+        DryRun dryRun = schema.dryRunReplace(wanted);
+        return Shapes.with(
+                write.tried(dryRun),
+                "breaches",
+                isForced && dryRun.isAccepted() ? Shapes.violations(violations(checked.dryRunReplace(wanted))) : null);
+    }
+
+    /** Returns the texts as they are stored; throws a {@link RuleSyntaxException} if one is no rule. */
+    static SortedMap<String, @Nullable String> texts(SortedMap<String, @Nullable String> rules) {
+        SortedMap<String, @Nullable String> texts = new TreeMap<>();
+        rules.forEach((target, text) ->
+                texts.put(target, text == null ? null : Rule.parse(target, text).text()));
+        return texts;
+    }
+
+    /** The rules to keep are read from this node, so it must have all that the client has written before. */
+    private static long synced(Call call) {
+        if (!call.query().is("dryRun")) {
+            call.confab().sync().join();
+            call.refresh();
+        }
+        return call.state().revision();
+    }
+
+    private static Rule[] wanted(List<Rule> kept, Map<String, @Nullable String> changes) {
+        Map<String, Rule> rules = new TreeMap<>();
+        kept.forEach(rule -> rules.put(rule.target(), rule));
+        changes.forEach(
+                (target, text) -> rules.compute(target, (same, old) -> text == null ? null : Rule.parse(target, text)));
+        return rules.values().toArray(Rule[]::new);
+    }
+
+    private static List<Violation> violations(DryRun dryRun) {
+        return dryRun.failure().orElse(null) instanceof InvalidValueException invalid
+                ? invalid.violations()
+                : List.of();
+    }
+}

@@ -1,0 +1,73 @@
+package dev.confab.internal.api;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.confab.access.Right;
+import dev.confab.internal.state.access.GrantNames;
+import dev.confab.internal.state.access.Grants;
+import dev.confab.internal.text.Escapes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** A file of bearer tokens, and one right that they have. Immutable. */
+public record TokenFile(String name, Path file, Right right, List<String> prefixes) {
+    private static final int CHARS_MIN = 32;
+    private static final int BYTES_MAX = 64 * 1024;
+    private static final Pattern NAME = Pattern.compile("[\\w.@-]{1,64}");
+
+    /** RFC 6750, section 2.1. */
+    private static final Pattern TOKEN = Pattern.compile("[\\w.~+/-]{" + CHARS_MIN + ",}+=*");
+
+    public TokenFile {
+        Objects.requireNonNull(file, "file");
+        if (!NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException(
+                    "the name of a token must be 1 to 64 characters of A-Z a-z 0-9 . _ @ -, was " + Escapes.json(name));
+        }
+        if (right.includes(Right.ADMIN) || prefixes.isEmpty()) {
+            throw new IllegalArgumentException("the token " + name
+                    + " must have READ, WRITE or SCHEMA on at least one prefix, had " + right + " on " + prefixes);
+        }
+        prefixes.forEach(GrantNames::requireNamespace);
+    }
+
+    boolean allows(Right wanted, String namespace) {
+        return right.includes(wanted) && prefixes.stream().anyMatch(prefix -> Grants.covers(prefix, namespace));
+    }
+
+    /** Returns the tokens that the file has now, or throws an {@link IllegalStateException} that quotes none. Blocks on the disk. */
+    List<String> read() {
+        List<String> tokens = text().lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .toList();
+        if (tokens.isEmpty() || !tokens.stream().allMatch(TOKEN.asMatchPredicate())) {
+            throw new IllegalStateException("the token file " + file + " must have a token of at least " + CHARS_MIN
+                    + " letters and digits on each line, but " + (tokens.isEmpty() ? "is empty" : "has something else")
+                    + "; make one with: openssl rand -hex 32");
+        }
+        return tokens;
+    }
+
+    /** Tokens are ASCII, so UTF-16, which PowerShell writes, differs only by its mark and by zero bytes. */
+    private String text() {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(BYTES_MAX + 1);
+            if (bytes.length > BYTES_MAX) {
+                throw new IllegalStateException(
+                        "the token file " + file + " must have at most " + BYTES_MAX + " bytes, but has more");
+            }
+            return new String(bytes, ISO_8859_1).replaceAll("\\A(\\xef\\xbb\\xbf|\\xff\\xfe|\\xfe\\xff)|\\x00", "");
+        } catch (IOException e) {
+            throw new IllegalStateException(
+                    "the token file " + file + " must be readable, but is not ("
+                            + e.getClass().getSimpleName() + ")",
+                    e);
+        }
+    }
+}

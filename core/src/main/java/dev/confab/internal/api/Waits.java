@@ -1,0 +1,145 @@
+package dev.confab.internal.api;
+
+import dev.confab.internal.concurrent.DetachedThreads;
+import dev.confab.internal.http.Response;
+import dev.confab.internal.node.Node;
+import dev.confab.internal.state.State;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The long polls of one node. They share one thread, which ends if there are none. Thread-safe; its state is confined to that thread. */
+@SuppressWarnings("FutureReturnValueIgnored") // each task ends its own wait
+final class Waits {
+    /** How many clients may wait at a time, and for how long. */
+    static final int WAITS_MAX = 10_000;
+
+    static final Duration TIME_MAX = Duration.ofMinutes(5);
+
+    /** How often it looks for what no commit announces: a token that has ended, a lost leader, a new epoch. */
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    private final Node node;
+    private final int waitsMax;
+    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
+            1, DetachedThreads.factory(task -> new Thread(null, task, "confab-http-api-waits", 0, false)));
+    private final Set<Wait> waits = new LinkedHashSet<>();
+    private @Nullable CompletableFuture<State> nextCommit;
+    private @Nullable ScheduledFuture<?> checks;
+    private boolean isClosed;
+
+    private record Wait(Call call, Poll poll, CompletableFuture<Response> answer) {}
+
+    Waits(Node node, int waitsMax) {
+        this.node = node;
+        this.waitsMax = waitsMax;
+        thread.setRemoveOnCancelPolicy(true);
+        thread.setKeepAliveTime(10, TimeUnit.SECONDS);
+        thread.allowCoreThreadTimeOut(true);
+    }
+
+    /** Asks the poll after changes until it answers, the time is over, or the client has gone. */
+    CompletableFuture<Response> await(Call call, Poll poll, Duration time) {
+        Wait wait = new Wait(call, poll, new CompletableFuture<>());
+        thread.execute(() -> add(wait, time));
+        return wait.answer;
+    }
+
+    static Problem closing() {
+        return new Problem(Problem.Type.UNAVAILABLE, "this node is closing; ask another");
+    }
+
+    void close() {
+        thread.execute(() -> {
+            isClosed = true;
+            List.copyOf(waits).forEach(wait -> wait.answer.completeExceptionally(closing()));
+        });
+    }
+
+    private void add(Wait wait, Duration time) {
+        if (isClosed || waits.size() >= waitsMax) {
+            wait.answer.completeExceptionally(
+                    isClosed
+                            ? closing()
+                            : new Problem(
+                                    Problem.Type.UNAVAILABLE,
+                                    waitsMax + " clients wait on this node already; ask another, or try again later"));
+            return;
+        }
+        waits.add(wait);
+        if (checks == null) {
+            checks = thread.scheduleWithFixedDelay(
+                    this::checkAll, CHECK_INTERVAL.toNanos(), CHECK_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
+            awaitCommitAfter(wait.call.state());
+        }
+        ScheduledFuture<?> timer = thread.schedule(() -> ask(wait, true), time.toNanos(), TimeUnit.NANOSECONDS);
+        wait.answer.whenComplete((response, failure) -> remove(wait, timer));
+        wait.call.request().client().gone().thenRunAsync(() -> ask(wait, true), thread);
+        askIfChanged(wait, node.replica().state());
+    }
+
+    private void remove(Wait wait, ScheduledFuture<?> timer) {
+        timer.cancel(false);
+        waits.remove(wait);
+        if (waits.isEmpty() && checks != null) {
+            checks.cancel(false);
+            checks = null;
+            stopAwaitingCommit();
+        }
+    }
+
+    private void awaitCommitAfter(State seen) {
+        stopAwaitingCommit();
+        nextCommit = node.replica().reached(seen.revision() + 1);
+        nextCommit.thenRunAsync(this::onCommit, thread);
+    }
+
+    private void stopAwaitingCommit() {
+        if (nextCommit != null) {
+            nextCommit.cancel(false);
+        }
+    }
+
+    private void onCommit() {
+        State state = node.replica().state();
+        List.copyOf(waits).forEach(wait -> askIfChanged(wait, state));
+        if (!waits.isEmpty()) {
+            awaitCommitAfter(state);
+        }
+    }
+
+    private void askIfChanged(Wait wait, State state) {
+        long seen = wait.call.state().revision();
+        if (wait.poll.namespaces().stream()
+                .anyMatch(name -> state.namespace(name).revision() > seen)) {
+            ask(wait, false);
+        }
+    }
+
+    /** In a new epoch the revision may be lower, so the commit that is awaited is chosen again. */
+    private void checkAll() {
+        List.copyOf(waits).forEach(wait -> ask(wait, false));
+        onCommit();
+    }
+
+    private void ask(Wait wait, boolean isLast) {
+        if (wait.answer.isDone()) {
+            return;
+        }
+        try {
+            wait.call.refresh();
+            Response response = wait.poll.poll(isLast);
+            if (response != null) {
+                wait.answer.complete(response);
+            }
+        } catch (RuntimeException | Error e) {
+            wait.answer.completeExceptionally(e);
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package dev.confab.internal.json;
+
+import dev.confab.internal.text.Escapes;
+import dev.confab.schema.Violation;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A JSON object that was read. A member that is missing or of another type is an {@link IllegalArgumentException}, which names it and never
+ * quotes a value. A member that is null counts as missing, and a missing list or map as empty. Immutable.
+ */
+public final class JsonObject {
+    private final Map<String, @Nullable Object> members;
+
+    private JsonObject(Map<String, @Nullable Object> members) {
+        this.members = Collections.unmodifiableMap(members);
+    }
+
+    /** Reads a text; a byte order mark before it is skipped. */
+    public static JsonObject parse(String text) {
+        return asObject("the whole", JsonParser.parse(text.startsWith("\uFEFF") ? text.substring(1) : text));
+    }
+
+    /** Returns this, unless it has another member than these: a mistyped one must not pass for a missing one. */
+    public JsonObject only(String... names) {
+        for (String name : members.keySet()) {
+            if (!List.of(names).contains(name)) {
+                throw new IllegalArgumentException(
+                        "expected the members " + String.join(", ", names) + ", found " + quoted(name));
+            }
+        }
+        return this;
+    }
+
+    /** The members in their order, as {@link Json#write} takes them. */
+    public Map<String, @Nullable Object> members() {
+        return members;
+    }
+
+    /** Returns a new map of those of these members that it has, in the order of the arguments. */
+    public Map<String, Object> select(String... names) {
+        Map<String, Object> selected = new LinkedHashMap<>();
+        for (String name : names) {
+            find(name).ifPresent(value -> selected.put(name, value));
+        }
+        return selected;
+    }
+
+    public boolean has(String name) {
+        return find(name).isPresent();
+    }
+
+    /** A number or a boolean counts as the text that it is written with. */
+    public String text(String name) {
+        return asText(name, members.get(name));
+    }
+
+    public Optional<String> findText(String name) {
+        return find(name).map(value -> asText(name, value));
+    }
+
+    public long number(String name) {
+        if (members.get(name) instanceof JsonParser.Numeral number
+                && number.text().matches("-?\\d{1,18}")) {
+            return Long.parseLong(number.text());
+        }
+        throw mismatch(name, "a whole number", members.get(name));
+    }
+
+    /** False if it is missing. */
+    public boolean is(String name) {
+        if (find(name).orElse(false) instanceof Boolean flag) {
+            return flag;
+        }
+        throw mismatch(name, "true or false", members.get(name));
+    }
+
+    public JsonObject object(String name) {
+        return asObject(name, members.get(name));
+    }
+
+    public Optional<JsonObject> findObject(String name) {
+        return find(name).map(value -> asObject(name, value));
+    }
+
+    public List<JsonObject> objects(String name) {
+        return elements(name).stream()
+                .map(value -> asObject("an element of " + name, value))
+                .toList();
+    }
+
+    public List<String> texts(String name) {
+        return elements(name).stream()
+                .map(value -> asText("an element of " + name, value))
+                .toList();
+    }
+
+    /** Returns the members of that object, which are all texts, in a new map. */
+    public NavigableMap<String, String> textsByName(String name) {
+        NavigableMap<String, String> texts = new TreeMap<>();
+        findObject(name)
+                .ifPresent(object -> object.members.forEach((key, value) -> texts.put(key, asText(key, value))));
+        return texts;
+    }
+
+    /** As {@link #textsByName}, with null for a member that is null. */
+    public NavigableMap<String, @Nullable String> textsOrNulls(String name) {
+        NavigableMap<String, @Nullable String> texts = new TreeMap<>();
+        findObject(name)
+                .ifPresent(object -> object.members.forEach(
+                        (key, value) -> texts.put(key, value == null ? null : asText(key, value))));
+        return texts;
+    }
+
+    /** Returns the members of that object, which are all objects, in a new map. */
+    public NavigableMap<String, JsonObject> objectsByName(String name) {
+        NavigableMap<String, JsonObject> objects = new TreeMap<>();
+        findObject(name)
+                .ifPresent(object -> object.members.forEach((key, value) -> objects.put(key, asObject(key, value))));
+        return objects;
+    }
+
+    private Optional<Object> find(String name) {
+        return Optional.ofNullable(members.get(name));
+    }
+
+    private List<?> elements(String name) {
+        if (find(name).orElse(List.of()) instanceof List<?> elements) {
+            return elements;
+        }
+        throw mismatch(name, "an array", members.get(name));
+    }
+
+    @SuppressWarnings("unchecked") // the parser makes no other maps
+    private static JsonObject asObject(String name, @Nullable Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return new JsonObject((Map<String, @Nullable Object>) map);
+        }
+        throw mismatch(name, "an object", value);
+    }
+
+    private static String asText(String name, @Nullable Object value) {
+        if (value == null || value instanceof Map || value instanceof List) {
+            throw mismatch(name, "a string", value);
+        }
+        return value.toString();
+    }
+
+    private static IllegalArgumentException mismatch(String name, String expected, @Nullable Object value) {
+        String found = value == null
+                ? "missing or null"
+                : value instanceof Map
+                        ? "an object"
+                        : value instanceof List ? "an array" : value instanceof String ? "a string" : "another value";
+        return new IllegalArgumentException(
+                Escapes.line(Violation.abbreviated(name)) + " must be " + expected + ", was " + found);
+    }
+
+    static String quoted(String name) {
+        return Escapes.json(Violation.abbreviated(name));
+    }
+
+    /** The names of its members; values stay out of logs. */
+    @Override
+    public String toString() {
+        return members.keySet().toString();
+    }
+}
