@@ -56,6 +56,7 @@ public final class Main {
         all.put("sealed", new SealedStart(List.of(1_000, 10_000)));
         all.put("nodes", new RealFleet());
         all.put("signatures", new SignedFleet(Integer.getInteger("nodes", 100)));
+        all.put("waits", new HttpWaits(Integer.getInteger("clients", 1_000)));
         all.put("sustained", new Sustained());
         return all;
     }

@@ -44,6 +44,11 @@ final class SmokeTest {
     }
 
     @Test
+    void shouldMeasureWaitsOverHttp() throws Exception {
+        assertThat(new HttpWaits(20).run(TINY)).hasSize(3).allSatisfy(SmokeTest::hasFigures);
+    }
+
+    @Test
     void shouldMeasureSustainedWrites() throws Exception {
         assertThat(new Sustained().run(TINY)).hasSize(5).allSatisfy(SmokeTest::hasFigures);
     }

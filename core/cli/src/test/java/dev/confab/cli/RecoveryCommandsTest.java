@@ -38,7 +38,7 @@ final class RecoveryCommandsTest {
         // then
         assertThat(first.out()).startsWith("{\"epoch\":2,");
         assertThat(second.exitCode()).isEqualTo(1);
-        assertWorksAlone(directory);
+        assertWorksAlone("shop", directory);
     }
 
     @Test
@@ -61,7 +61,7 @@ final class RecoveryCommandsTest {
             assertThat(look.exitCode()).isEqualTo(1);
             assertThat(look.out()).contains("\"recovered\":false", "\"silentVoters\":[\"orders-2\",\"orders-3\"]");
             assertThat(forced.out()).startsWith("recovered: epoch 2 begins");
-            assertWorksAlone(nodes.home().resolve("orders-1"));
+            assertWorksAlone(nodes.name(), nodes.home().resolve("orders-1"));
         }
     }
 
@@ -81,9 +81,9 @@ final class RecoveryCommandsTest {
                 "", false, nodes.environment(), "recover", "--node=orders-1", directory, "--survey=200ms", option);
     }
 
-    private static void assertWorksAlone(Path directory) {
+    private static void assertWorksAlone(String cluster, Path directory) {
         try (Confab confab = Confab.start(ConfabOptions.builder()
-                .cluster("shop")
+                .cluster(cluster)
                 .node("orders-1")
                 .dataDirectory(directory)
                 .build())) {

@@ -10,17 +10,20 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster that gets worse step by step, seen through one seed. */
 @Tag("cluster")
 @Tag("slow")
 final class StatusCommandTest {
 
-    @Test
-    void shouldNameRejectedValuesAndEveryVoterThatIsDown() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNameRejectedValuesAndEveryVoterThatIsDown(boolean isThroughUrl) throws IOException {
         try (ShopCluster.Nodes nodes = ShopCluster.Nodes.start(3)) {
-            Map<String, String> environment = new HashMap<>(nodes.environment());
+            Map<String, String> environment =
+                    new HashMap<>(isThroughUrl ? nodes.urlEnvironment() : nodes.environment());
             environment.put("CONFAB_SEEDS", nodes.addresses().get(0));
             await().atMost(ShopCluster.PATIENCE).until(() -> check(environment).exitCode() == 0);
 

@@ -11,7 +11,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("cluster")
 @Tag("slow")
@@ -20,13 +21,14 @@ final class WatchCommandTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-    @Test
-    void shouldSayThatItLostTheClusterAndGoOnWhenItIsBack() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldSayThatItLostTheClusterAndGoOnWhenItIsBack(boolean isThroughUrl) throws IOException {
         try (ShopCluster.Nodes nodes = ShopCluster.Nodes.start(1)) {
             // given
             Console console = new Console(InputStream.nullInputStream(), printer(out), printer(err), false);
-            CompletableFuture<Integer> watch = CompletableFuture.supplyAsync(
-                    () -> ConfabCommand.run(console, nodes.environment(), "watch", "app", "--count=1"));
+            CompletableFuture<Integer> watch = CompletableFuture.supplyAsync(() -> ConfabCommand.run(
+                    console, isThroughUrl ? nodes.urlEnvironment() : nodes.environment(), "watch", "app", "--count=1"));
             awaitNotice("app is unknown");
 
             // when
