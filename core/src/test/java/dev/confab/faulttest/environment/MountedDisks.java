@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  */
 public final class MountedDisks implements AutoCloseable {
 
-    private static final long DISK_BYTES = 256L * 1024 * 1024;
+    /** The clients end a 4 MiB file of the log each second, and a voter that is killed again and again drops none. The image is sparse. */
+    private static final long DISK_BYTES = 2L << 30;
 
     private final Path home;
     private final int size;
