@@ -86,7 +86,7 @@ public final class ApiServer implements AutoCloseable {
         if (served != null) {
             served.close();
         }
-        listener.close();
+        listener.closeAfterAnswers();
         files.shutdown();
     }
 }

@@ -18,6 +18,9 @@ final class Exchange {
     final CompletableFuture<byte[]> body = new CompletableFuture<>();
     final CompletableFuture<Void> gone = new CompletableFuture<>();
 
+    /** Completes when its answer is sent, or its connection is closed. */
+    final CompletableFuture<Void> ended = new CompletableFuture<>();
+
     private final HttpConnections connections;
     private final HttpHandler handler;
     private ByteArrayOutputStream received = new ByteArrayOutputStream(0);
@@ -86,8 +89,9 @@ final class Exchange {
         body.completeExceptionally(new IllegalArgumentException("the body is cut off; nothing was done"));
     }
 
-    /** Gives back the room of its body. Idempotent. */
+    /** Ends it, and gives back the room of its body. Idempotent. */
     void release() {
+        ended.complete(null);
         connections.release(reservedBytes);
         reservedBytes = 0;
         received = new ByteArrayOutputStream(0);

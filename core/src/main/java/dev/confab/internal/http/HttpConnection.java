@@ -1,6 +1,7 @@
 package dev.confab.internal.http;
 
 import dev.confab.internal.concurrent.Failures;
+import dev.confab.internal.concurrent.InFlight;
 import dev.confab.internal.text.Log;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -40,6 +41,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private final HttpConnections connections;
     private final HttpHandler handler;
     private final HttpLimits limits;
+    private final InFlight exchangesInFlight;
 
     /** The first one is being answered, and the last one gets the parts of a body. */
     private final Deque<Exchange> exchanges = new ArrayDeque<>();
@@ -49,7 +51,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private boolean isInputClosed;
     private @Nullable Future<?> deadline;
 
-    HttpConnection(SocketChannel channel, HttpConnections connections, HttpHandler handler) {
+    HttpConnection(
+            SocketChannel channel, HttpConnections connections, HttpHandler handler, InFlight exchangesInFlight) {
+        this.exchangesInFlight = exchangesInFlight;
         this.channel = channel;
         this.connections = connections;
         this.handler = handler;
@@ -105,6 +109,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void begin(Exchange exchange) {
         connections.remove(channel);
+        exchangesInFlight.run(() -> exchange.ended, IllegalStateException::new); // it only counts them
         awaitProgress(exchange);
         exchange.answer.thenAcceptAsync(response -> send(exchange, response), channel.eventLoop());
         try {

@@ -1,6 +1,7 @@
 package dev.confab.internal.http;
 
 import dev.confab.gossip.wire.Address;
+import dev.confab.internal.concurrent.InFlight;
 import dev.confab.internal.gossip.transport.ShortLivedThread;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -17,7 +18,9 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -32,6 +35,7 @@ public final class HttpListener {
     private final EventLoopGroup group;
     private final ChannelGroup channels;
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final InFlight exchanges = new InFlight();
     private final ChannelFuture bound;
 
     /** Null until {@link #serve}; no connection is accepted before. */
@@ -58,7 +62,7 @@ public final class HttpListener {
                         }
                         channel.pipeline()
                                 .addLast(HttpMessages.codec())
-                                .addLast(new HttpConnection(channel, connections, served));
+                                .addLast(new HttpConnection(channel, connections, served, exchanges));
                     }
                 })
                 .bind(address)
@@ -96,6 +100,18 @@ public final class HttpListener {
 
     public int port() {
         return ((InetSocketAddress) bound.channel().localAddress()).getPort();
+    }
+
+    /** As {@link #close}, but first gives the requests under way a moment for their answers to be sent. */
+    public void closeAfterAnswers() {
+        try {
+            exchanges.drain().get(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            // a client that is slow to send or to read loses its answer
+        }
+        close();
     }
 
     /** Closes the port and all connections, and waits for that. Idempotent. */
