@@ -9,6 +9,7 @@ import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.rollout.RolloutStatuses;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.rollout.RolloutCommands;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.model.Condition;
@@ -127,8 +128,7 @@ final class RolloutOperations {
     }
 
     static Map<String, ?> control(Call call) {
-        RolloutRecord record =
-                call.node().rollouts().statuses().recordOf(call.query().part("id"));
+        RolloutRecord record = readable(call);
         Write write = new Write(call);
         record.namespaces().forEach(namespace -> write.needs(Right.WRITE, namespace));
         Conditions.of(call).requireNone();
@@ -147,14 +147,21 @@ final class RolloutOperations {
         return write.committed(outcome.join());
     }
 
+    /** Ids are easy to guess, so a denial does not name the namespace. */
     private static RolloutRecord readable(Call call) {
-        RolloutRecord rollout =
-                call.node().rollouts().statuses().recordOf(call.query().part("id"));
-        rollout.namespaces().forEach(call::requireReadable);
+        String id = call.query().part("id");
+        RolloutRecord rollout = Rollouts.find(call.state(), id)
+                .orElseThrow(() -> new Problem(Problem.Type.NOT_FOUND, RolloutCommands.unknown(id)));
+        if (!rollout.namespaces().stream().allMatch(call::mayRead)) {
+            throw new Problem(
+                    Problem.Type.DENIED,
+                    call.caller().principals().get(0) + " needs READ on all namespaces of the rollout " + id
+                            + ", but lacks it on one");
+        }
         return rollout;
     }
 
-    /** The candidates are compared as they are stored. A note may quote a value of any of its namespaces. */
+    /** The candidates are compared as they are stored. A note may quote a value of any of its namespaces, and the reason to leave out a node may name one. */
     private static Map<String, Object> json(Call call, RolloutStatus rollout) {
         boolean readsAll = rollout.namespaces().stream().allMatch(call::mayRead);
         State state = call.state();
@@ -165,7 +172,7 @@ final class RolloutOperations {
                         Shapes.difference(state, namespace, RolloutStatuses.changes(state, namespace, rollout.id())))
                 .toList();
         return Shapes.with(
-                Shapes.notice(rollout),
+                Shapes.notice(call, rollout),
                 "phase",
                 rollout.phase(),
                 "step",
@@ -191,6 +198,6 @@ final class RolloutOperations {
                 "nodes",
                 rollout.nodes(),
                 "otherNodes",
-                rollout.otherNodes());
+                readsAll ? rollout.otherNodes() : Map.of());
     }
 }

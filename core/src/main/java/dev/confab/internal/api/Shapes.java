@@ -78,12 +78,12 @@ final class Shapes {
     }
 
     /** What a writer has to know of a rollout in one of its namespaces. */
-    static Map<String, Object> notice(RolloutStatus rollout) {
+    static Map<String, Object> notice(Call call, RolloutStatus rollout) {
         return Json.object(
                 "id",
                 rollout.id(),
                 "namespaces",
-                rollout.namespaces(),
+                rollout.namespaces().stream().filter(call::mayRead).toList(),
                 "author",
                 rollout.author(),
                 "progress",

@@ -173,11 +173,14 @@ final class Write {
         return Shapes.with(
                 answer,
                 "abortedRollouts",
-                concerned.stream().filter(isAborted).map(Shapes::notice).toList(),
+                concerned.stream()
+                        .filter(isAborted)
+                        .map(rollout -> Shapes.notice(call, rollout))
+                        .toList(),
                 "openRollouts",
                 concerned.stream()
                         .filter(rollout -> rollout.phase().isOpen() && !isAborted.test(rollout))
-                        .map(Shapes::notice)
+                        .map(rollout -> Shapes.notice(call, rollout))
                         .toList());
     }
 }
