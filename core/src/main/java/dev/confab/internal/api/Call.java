@@ -6,6 +6,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.access.Right;
+import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.http.Request;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.Json;
@@ -15,6 +16,7 @@ import dev.confab.internal.state.NameRules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Tokens;
+import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.Token;
 import java.time.Duration;
 import java.util.Locale;
@@ -117,15 +119,28 @@ final class Call {
     CompletableFuture<Long> whenAtLeast(Token other) {
         boolean isLaterEpoch = other.cluster() == position.cluster() && other.epochCounter() > position.epochCounter();
         if (!isOfThisEpoch(other) && !isLaterEpoch) {
-            throw new Problem(
-                    Problem.Type.OTHER_EPOCH,
-                    "the position is of "
-                            + (other.cluster() == position.cluster()
-                                    ? "an epoch before the cluster was restored or recovered"
-                                    : "another cluster")
-                            + ", so nothing was done; read again");
+            throw otherEpoch(other);
         }
-        return confab().awaitAtLeast(other, timeout());
+        return confab().awaitAtLeast(other, timeout())
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        Failures.unwrap(failure) instanceof IndeterminateWriteException ? otherEpoch(other) : failure));
+    }
+
+    /** Blocks until {@link #state} has reached that position, whose revision can then be a condition. A new epoch may begin meanwhile. */
+    void reach(Token other) {
+        whenAtLeast(other).join();
+        refresh();
+        if (!isOfThisEpoch(other)) {
+            throw otherEpoch(other);
+        }
+    }
+
+    private Problem otherEpoch(Token other) {
+        String origin = other.cluster() == position.cluster()
+                ? "an epoch before the cluster was restored or recovered"
+                : "another cluster";
+        return new Problem(
+                Problem.Type.OTHER_EPOCH, "the position is of " + origin + ", so nothing was done; read again");
     }
 
     /** How long it may wait for the cluster. */

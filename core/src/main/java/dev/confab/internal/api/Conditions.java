@@ -45,15 +45,16 @@ record Conditions(Call call, Optional<String> ifMatch, Optional<String> ifNoneMa
         if (ifMatch.isPresent() && !matches(ifMatch.get(), changed)) {
             throw failed();
         }
-        Optional<Token> held = ifNoneMatch.stream()
-                .flatMap(Conditions::tags)
-                .filter(tag -> tag.equals(changed)
-                        || (call.isOfThisEpoch(tag)
-                                && tag.revision() > call.state().revision()))
-                .findFirst();
+        Optional<Token> held =
+                held().filter(tag -> tag.equals(changed) || isAhead(tag)).findFirst();
         return held.isPresent() || ifNoneMatch.equals(Optional.of(ANY))
                 ? tagged(new Response(304, Map.of(), new byte[0]), held.orElse(changed))
                 : null;
+    }
+
+    /** Whether the client has something from a revision that this node has not reached. */
+    boolean isClientAhead() {
+        return held().anyMatch(this::isAhead);
     }
 
     /** Returns the version that a key must have for a write; empty without a condition. Blocks until this node is as far as the client. */
@@ -89,8 +90,7 @@ record Conditions(Call call, Optional<String> ifMatch, Optional<String> ifNoneMa
         }
         return ifMatch.map(header -> {
             Token position = Query.position("If-Match", header);
-            call.whenAtLeast(position).join();
-            call.refresh();
+            call.reach(position);
             return position.revision();
         });
     }
@@ -104,6 +104,14 @@ record Conditions(Call call, Optional<String> ifMatch, Optional<String> ifNoneMa
 
     boolean isGiven() {
         return ifMatch.isPresent() || ifNoneMatch.isPresent();
+    }
+
+    private Stream<Token> held() {
+        return ifNoneMatch.stream().flatMap(Conditions::tags);
+    }
+
+    private boolean isAhead(Token tag) {
+        return call.isOfThisEpoch(tag) && tag.revision() > call.state().revision();
     }
 
     private static boolean matches(String header, Token changed) {

@@ -7,6 +7,7 @@ import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.State;
+import dev.confab.model.Limit;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -86,6 +87,10 @@ final class LayerReads {
 
     private static Layers layers(Call call) {
         String namespace = call.readableNamespace();
+        long max = call.state().settings().limits().max(Limit.NAMESPACE_NAME_BYTES);
+        if (namespace.length() > max) { // the work grows with the cube of the length
+            throw new IllegalArgumentException("a namespace may have at most " + max + " bytes, but this has more");
+        }
         Set<String> names = new LinkedHashSet<>();
         for (int end = namespace.length(); end > 0; end = namespace.lastIndexOf('/', end - 1)) {
             names.add(Call.namespace(namespace.substring(0, end)));

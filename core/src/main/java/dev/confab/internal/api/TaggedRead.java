@@ -31,7 +31,9 @@ record TaggedRead(Call call, List<String> namespaces, Supplier<Optional<TaggedRe
     public @Nullable Response poll(boolean isLast) {
         Conditions conditions = Conditions.of(call);
         Resource found = resource.get().orElse(null);
-        if (found == null) {
+        if (found == null && conditions.isClientAhead()) { // not found would say that it was removed
+            return isLast ? conditions.answerWithoutBody(call.position()) : null;
+        } else if (found == null) {
             if (isLast || conditions.isGiven()) {
                 throw new Problem(Problem.Type.NOT_FOUND, notFound);
             }

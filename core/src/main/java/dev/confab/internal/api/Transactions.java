@@ -84,7 +84,7 @@ final class Transactions {
             Token position = Query.position(
                     "unchangedSince",
                     condition.only("namespace", "unchangedSince").text("unchangedSince"));
-            call.whenAtLeast(position).join();
+            call.reach(position);
             transaction.ifRevision(namespace, position.revision());
         } else {
             transaction.ifVersion(
