@@ -35,6 +35,7 @@ final class OptionPropertiesTest {
     private static final Map<String, String> RENAMED = Map.of(
             "bundle-resource", "bundle",
             "history", "history.enabled",
+            "http-api", "http-api.listen",
             "label", "labels",
             "limit", "limits",
             "secret", "secret-file",
