@@ -1,0 +1,151 @@
+package dev.confab.internal.api;
+
+import static dev.confab.internal.api.ServedCluster.ADMIN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.access.Right;
+import dev.confab.internal.api.ApiClient.Answer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class AccessTest extends SharedCluster {
+    private static final String MARKER = "MARKER";
+
+    @AfterEach
+    void turnOff() {
+        applied(served.voter.access().turnOff());
+    }
+
+    @Test
+    void shouldLetNobodyInWithoutATokenThoughOnLoopback() {
+        for (String example : ServedCluster.examples("prod/team")) {
+            new ApiClient(served.port, "").send(example).is("401 invalid-token");
+        }
+        new ApiClient(served.port, ADMIN + "a").send("GET caller").is("401 invalid-token");
+        new ApiClient(served.port, "a.b.c").send("GET caller").is("401 invalid-token");
+    }
+
+    @Test
+    void shouldAcceptAJwtOnlyWhileEnforcingAndWithItsUsersGrants() {
+        ApiClient ann = new ApiClient(served.port, served.issuer.token("ann", "shop"));
+        ApiClient stranger = new ApiClient(served.port, served.issuer.token("stranger"));
+        applied(served.voter.access().grant("group:shop", "shop", Right.WRITE));
+        applied(served.voter.access().grant("user:ann", "prod/read", Right.READ));
+        ann.send("GET caller").is("401 invalid-token");
+
+        applied(served.voter.access().enforce());
+
+        ann.send("PUT keys/shop/a 1").is("200"); // the node has no grant here
+        assertThat(ann.send("GET history/shop").json().objects("commits").get(0).text("author"))
+                .contains("ann");
+        ann.send("GET namespaces/prod/else").is("403 denied"); // and here it has one
+        ann.send("PUT keys/prod/read/a 1").is("403 denied");
+        assertThat(ann.send("PUT keys/prod/read/a?dryRun=true 1")
+                        .json()
+                        .object("denial")
+                        .text("right"))
+                .isEqualTo("WRITE");
+        stranger.send("GET head").is("403 denied");
+        assertThat(stranger.send("GET caller").json().texts("principals")).containsExactly("user:stranger");
+    }
+
+    @Test
+    void shouldKeepAFileTokenWithinItsOwnRightsAndTheNodes() {
+        applied(served.voter.access().enforce());
+
+        served.team.send("PUT keys/prod/team/own/a 1").is("200");
+        served.team.send("PUT keys/prod/team2/a 1").is("403 denied");
+        admin.send("PUT keys/prod/team2/a 1").is("200");
+        admin.send("PUT keys/elsewhere/a 1").is("403 denied");
+        admin.send("GET namespaces/elsewhere").is("403 denied");
+    }
+
+    @Test
+    void shouldShowNothingOfAnotherPrefixThroughAnyRoute() {
+        Random random = new Random(SEED);
+        List<String> others = List.of("prod/other", "prod", "prod/team-" + MARKER);
+        List<String> asked = List.of("prod/other", "prod", "*", "prod/team/../other", ".confab/schemas/prod/other");
+        List<String> writes = """
+                PUT keys/NS/MARKER?because=MARKER&as=MARKER MARKER
+                PUT keys/NS/b?expiresAfter=1h MARKER
+                PUT labels/NS?label=MARKER&move=true
+                PATCH schemas/NS {'rules':{'MARKER':'description=MARKER'}}
+                POST transactions {'changes':[BOTH]}
+                POST transactions {'changes':[BOTH],'effectiveAt':'TOMORROW'}
+                POST rollouts {'namespaces':{'NS':{'values':{'MARKER-2':'MARKER'}},'OWN':{'values':{'own':2}}},'steps':[1],'paused':true}
+                """.replace(
+                        "BOTH",
+                        "{'namespace':'NS','key':'MARKER','value':'MARKER'},{'namespace':'OWN','key':'own','value':1}")
+                .replace("TOMORROW", Instant.now().plusSeconds(86_400).toString())
+                .lines()
+                .toList();
+        for (int round = 0; round < others.size(); round++) {
+            String own = "prod/team/" + round;
+            for (String write : writes) {
+                admin.send(write.replace("NS", others.get(round)).replace("OWN", own))
+                        .is("200");
+            }
+            List<String> examples = new ArrayList<>(ServedCluster.examples("NS"));
+            Collections.rotate(examples, 5); // those for rollouts come first, while this one is open
+            for (String example : examples) {
+                String namespace = random.nextInt(4) == 0 ? any(random, asked) : own;
+                Answer answer = served.team.send(served.withId(example.replace("NS", namespace)));
+
+                assertThat(answer.text())
+                        .as("seed %d, %s", SEED, answer.response())
+                        .doesNotContain(MARKER);
+            }
+        }
+    }
+
+    @Test
+    void shouldGiveNoPlaintextThoughItsNodeHasThePrivateKey() {
+        admin.send("PUT keys/secret/app/a?expiresAfter=1h PLAIN").is("200");
+        admin.send("PUT keys/secret/app/z PLAIN").is("200");
+        assertThat(served.node.map("secret/app").get("z")).contains("PLAIN");
+
+        admin.send("GET keys/secret/app/z?format=text").is("409 sealed");
+        for (String example : ServedCluster.examples("secret/app")) {
+            String request = example.replace("&without=prod", "").replace("'7'", "'PLAIN'");
+            assertThat(admin.send(served.withId(request)).text()).as(request).doesNotContain("PLAIN");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "POST transactions?dryRun=true {'changes':[{'namespace':'NS','key':'a','value':'GUESS'}],'onlyIfChanged':true}",
+                "POST transactions {'changes':[{'namespace':'NS','key':'a','value':'GUESS'}],'onlyIfChanged':true}",
+                "PUT namespaces/NS {'values':{'a':'GUESS'}}",
+                "PATCH namespaces?dryRun=true {'namespaces':{'NS':{'values':{'a':'GUESS'}}}}",
+                "PUT schemas/NS?dryRun=true {'rules':{'a':'one-of=GUESS'}}",
+                "PUT schemas/NS?force=true {'rules':{'a':'one-of=GUESS'}};GET schemas/NS",
+                "PUT labels/NS?label=l;PUT keys/NS/a GUESS;GET differences/NS?from=l;POST rollbacks/NS?dryRun=true {'to':'l'};POST rollbacks/NS {'to':'l'}",
+                "PUT keys/NS/a?expiresAfter=1h GUESS;GET history/NS",
+                "POST rollouts?dryRun=true {'namespaces':{'NS':{'values':{'a':'GUESS'}}},'steps':[1]}",
+                "POST rollouts {'namespaces':{'NS':{'values':{'a':'GUESS'}}},'steps':[1],'paused':true}"
+            })
+    void shouldAnswerARightGuessAtASecretAsAWrongOne(String requests) {
+        assertThat(answersToGuess(requests, "right")).isEqualTo(answersToGuess(requests, "wrong"));
+    }
+
+    /** Without what differs anyway: the guess, positions, ciphertext, times, revisions and progress. */
+    private static List<String> answersToGuess(String requests, String guess) {
+        String namespace = "secret/" + guess + requests.length();
+        served.node.map(namespace).put("a", "right").join();
+        return Stream.of(requests.replace("NS", namespace)
+                        .replace("GUESS", guess)
+                        .split(";", -1))
+                .map(request -> admin.send(request).text())
+                .map(text -> text.replaceAll("[\\w+/=-]{32,}|right|wrong|paused, [^\"]*|\\d[\\d.]*", ""))
+                .toList();
+    }
+}

@@ -1,0 +1,78 @@
+package dev.confab.internal.api;
+
+import static dev.confab.testing.TestCluster.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.internal.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A client on loopback that checks all it exchanges against {@link OpenApi}. Thread-safe.
+ *
+ * @param token empty for none
+ */
+record ApiClient(int port, String token) {
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    record Answer(HttpResponse<String> response) {
+        String text() {
+            return response.body();
+        }
+
+        String etag() {
+            return response.headers().firstValue("ETag").orElseThrow();
+        }
+
+        /** The status, and after it the type of a problem. */
+        String status() {
+            return response.statusCode()
+                    + (response.statusCode() < 400
+                            ? ""
+                            : JsonObject.parse(text()).text("type").replaceAll(".*:", " "));
+        }
+
+        Answer is(String status) {
+            assertThat(status()).as("%s %s", response, text()).isEqualTo(status);
+            return this;
+        }
+
+        /** Fails unless it is a success. */
+        JsonObject json() {
+            return JsonObject.parse(is("200").text());
+        }
+    }
+
+    /**
+     * Sends a request.
+     *
+     * @param request the method, the URL after {@code /v1/} and perhaps a body, with blanks between them and {@code '} for quotes
+     * @param headers names and values in turn
+     */
+    Answer send(String request, String... headers) {
+        return start(request, headers).join();
+    }
+
+    CompletableFuture<Answer> start(String request, String... headers) {
+        String[] parts = request.replace('\'', '"').split(" ", 3);
+        String body = parts.length == 3 ? parts[2] : "";
+        HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/v1/" + parts[1]))
+                .method(parts[0], HttpRequest.BodyPublishers.ofString(body))
+                .timeout(PATIENCE);
+        for (int i = 0; i < headers.length; i += 2) {
+            builder.header(headers[i], headers[i + 1]);
+        }
+        if (!token.isEmpty()) {
+            builder.header("Authorization", "Bearer " + token);
+        }
+        return HTTP.sendAsync(builder.build(), HttpResponse.BodyHandlers.ofString())
+                .thenApply(response -> {
+                    OpenApi.check(body, response);
+                    return new Answer(response);
+                });
+    }
+}

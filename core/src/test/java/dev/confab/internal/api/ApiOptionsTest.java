@@ -1,0 +1,107 @@
+package dev.confab.internal.api;
+
+import static dev.confab.internal.api.ServedCluster.ADMIN;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.confab.ConfabOptions;
+import dev.confab.access.Right;
+import dev.confab.gossip.wire.Address;
+import dev.confab.http.HttpApi;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Nothing here listens. */
+final class ApiOptionsTest {
+    private static final Path FILE = Path.of("token");
+
+    @TempDir
+    private Path home;
+
+    @Test
+    void shouldNeedATokenAndBeyondLoopbackTls() {
+        HttpApi everywhere = HttpApi.on("0.0.0.0:7602").token("ci", FILE, Right.READ, "*");
+
+        assertThatThrownBy(() -> build(HttpApi.on("127.0.0.1:7602"))).hasMessageContaining("no default token");
+        assertThatThrownBy(() -> build(everywhere)).hasMessageContaining("needs HttpApi.tls");
+        build(everywhere.insecure());
+        build(everywhere.tls(FILE, FILE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"T", "T\r\n", "\uFEFFT\n", "\n \tT \n\n", "# für die Pipeline\rT\r"})
+    void shouldReadATokenFileAsEditorsSaveIt(String text) throws IOException {
+        for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
+            assertThat(read(text.replace("T", ADMIN).getBytes(charset))).containsExactly(ADMIN);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "# T", "aaaa", "\"T\"", "Bearer T", "ci=T", "T # ci"})
+    void shouldRefuseAnotherFileWithoutQuotingIt(String text) {
+        assertThatThrownBy(() -> read(text.replace("T", ADMIN).getBytes(UTF_8)))
+                .hasMessageContaining("openssl rand")
+                .message()
+                .doesNotContain("aaaa");
+    }
+
+    @Test
+    void shouldReadProperties() {
+        Map<String, String> properties = new HashMap<>(Map.of(
+                "http-api.listen",
+                "127.0.0.1:7602",
+                "http-api.insecure",
+                "true",
+                "http-api.certificate",
+                "c",
+                "http-api.key",
+                "k",
+                "http-api.tokens",
+                "ci=token, write, prod/a, prod/b,ci=token,READ,*"));
+
+        assertThat(options(properties))
+                .isEqualTo(new ApiOptions(
+                        Address.parse("127.0.0.1:7602"),
+                        new ApiOptions.TlsFiles(Path.of("c"), Path.of("k")),
+                        true,
+                        List.of(
+                                new TokenFile("ci", FILE, Right.WRITE, List.of("prod/a", "prod/b")),
+                                new TokenFile("ci", FILE, Right.READ, List.of("*")))));
+
+        properties.put("http-api.tokens", ADMIN);
+        assertThatThrownBy(() -> options(properties))
+                .hasMessageContaining("NAME=FILE")
+                .message()
+                .doesNotContain(ADMIN);
+        properties.remove("http-api.key");
+        assertThatThrownBy(() -> options(properties)).hasMessageContaining("both its certificate and its key");
+    }
+
+    private static void build(HttpApi api) {
+        ConfabOptions.builder().single().httpApi(api).build();
+    }
+
+    private List<String> read(byte[] content) throws IOException {
+        return new TokenFile("ci", Files.write(home.resolve(FILE), content), Right.READ, List.of("*")).read();
+    }
+
+    private static ApiOptions options(Map<String, String> properties) {
+        return ApiOptions.OF
+                .get()
+                .apply(ApiProperties.read(name -> Optional.ofNullable(properties.get(name)))
+                        .orElseThrow());
+    }
+}

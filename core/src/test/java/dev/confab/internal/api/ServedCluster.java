@@ -1,0 +1,133 @@
+package dev.confab.internal.api;
+
+import static dev.confab.testing.TestAuthority.VOTER;
+
+import dev.confab.Confab;
+import dev.confab.access.Right;
+import dev.confab.http.HttpApi;
+import dev.confab.rollout.RolloutStatus;
+import dev.confab.testing.TestAuthority;
+import dev.confab.testing.TestCluster;
+import dev.confab.testing.TestIssuer;
+import dev.confab.testing.TestSealKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+
+/** One voter, and a follower that serves the API. That has the private key of {@code secret}, and grants on {@code prod} and {@code secret}. */
+final class ServedCluster implements AutoCloseable {
+    static final String ADMIN = "a".repeat(32);
+    static final String TEAM = "t".repeat(32);
+
+    final int port = TestCluster.freePorts(1).get(0);
+    final ApiClient admin = new ApiClient(port, ADMIN);
+
+    /** May do anything in {@code prod/team}, and nothing elsewhere. */
+    final ApiClient team = new ApiClient(port, TEAM);
+
+    final TestIssuer issuer;
+    final Confab voter;
+    final Confab node;
+    private final TestCluster cluster;
+
+    ServedCluster(Path home) throws IOException {
+        TestSealKey key = TestSealKey.generate();
+        HttpApi api =
+                api(home, port).token("team", Files.writeString(home.resolve("team"), TEAM), Right.SCHEMA, "prod/team");
+        issuer = new TestIssuer(home);
+        cluster = TestCluster.of(home, 1)
+                .tuned(options ->
+                        options.tls(TestAuthority.tls(VOTER).voters(VOTER)).tokens(issuer.options()))
+                .startAll();
+        voter = cluster.node(0);
+        voter.sealing("secret").to(key.publicKey()).join();
+        List.of("prod", "secret")
+                .forEach(prefix -> voter.access()
+                        .grant("cert:gateway", prefix, Right.SCHEMA)
+                        .join());
+        node = cluster.launch(
+                        "gateway",
+                        options -> options.tls(TestAuthority.tls("gateway").voters(VOTER))
+                                .unseal("secret", key.key())
+                                .httpApi(api))
+                .awaitReady(TestCluster.PATIENCE);
+    }
+
+    /** Returns an API on which {@link #ADMIN} may do anything. */
+    static HttpApi api(Path home, int port) throws IOException {
+        return HttpApi.on("127.0.0.1:" + port)
+                .token("admin", Files.writeString(home.resolve("admin"), ADMIN), Right.SCHEMA, "*");
+    }
+
+    /** Requests to every route. They succeed in this order in a new namespace, if {@code ID} is replaced by that of the rollout. */
+    static List<String> examples(String namespace) {
+        return """
+                GET caller
+                GET status?wait=0s
+                GET sealing
+                PUT keys/NS/a?because=why&as=ann&timeout=10s 1
+                PUT keys/NS/b?expiresAfter=1h 2
+                GET head?sync=true&history=true
+                PUT labels/NS?label=good&move=true
+                GET labels/NS
+                PUT schemas/NS?force=true {'rules':{'c':'required'}}
+                GET schemas/NS
+                PATCH schemas/NS?dryRun=true&force=true {'rules':{'d':'required'}}
+                PATCH schemas/NS {'rules':{'c':null,'d':'max-length=9'}}
+                POST transactions {'changes':[{'namespace':'NS','key':'e','value':5}],'effectiveAt':'TOMORROW'}
+                POST transactions?dryRun=true {'changes':[{'namespace':'NS','key':'d','value':'far too long'}]}
+                POST transactions {'changes':[{'namespace':'NS','key':'a','remove':true}],'conditions':[{'namespace':'NS','key':'z','version':0}],'onlyIfChanged':true}
+                GET pending
+                DELETE pending/NS:b
+                PUT namespaces/NS {'values':{'a':'3','x/y':true}}
+                PATCH namespaces/NS?dryRun=true {'values':{'a':'4'}}
+                PATCH namespaces {'namespaces':{'NS':{'values':{'f':'6','g':null},'rules':{'d':null}}}}
+                GET keys/NS/x%2Fy?wait=0s
+                DELETE keys/NS/f
+                GET namespaces?contents=true&in=NS&after=a
+                GET namespaces/NS
+                GET layers/NS?without=global&without=prod
+                GET origins/NS?without=global&without=prod
+                GET changes/NS?prefix=a&key=a
+                GET history?last=50
+                GET history/NS?key=a&last=2&upTo=999999
+                GET differences/NS?from=good
+                GET differences/NS?with=prod/other
+                POST rollbacks/NS?dryRun=true {'to':'good','keys':['a']}
+                POST rollbacks/NS {'to':'good','withRules':true}
+                DELETE labels/NS?label=good
+                GET adoption?revision=2&revision=3&wait=10ms
+                POST rollouts?dryRun=true {'namespaces':{'NS':{'values':{'a':'7'}}},'steps':['10%'],'requests':true}
+                POST rollouts {'namespaces':{'NS':{'values':{'a':'7'}}},'steps':[1,'50%'],'observe':'1h','paused':true,'labels':{'zone':'a'}}
+                PUT keys/NS/h 8
+                GET rollouts?open=true
+                GET rollouts/ID
+                GET rollouts/ID/evidence
+                POST rollouts/ID/actions/abort
+                """.replace("NS", namespace)
+                .replace("TOMORROW", Instant.now().plus(1, ChronoUnit.DAYS).toString())
+                .lines()
+                .toList();
+    }
+
+    /** Returns the request with the id of the rollout that was changed last. */
+    String withId(String request) {
+        return request.replace(
+                "/ID",
+                "/"
+                        + node.rollouts().stream()
+                                .max(Comparator.comparing(RolloutStatus::revision))
+                                .map(RolloutStatus::id)
+                                .orElse("none"));
+    }
+
+    @Override
+    public void close() {
+        node.close();
+        cluster.close();
+    }
+}

@@ -1,0 +1,650 @@
+openapi: 3.1.0
+info:
+  title: Confab HTTP API
+  version: '1'
+  description: |
+    Reads and changes the configuration of a Confab cluster through one of its nodes. The manual is `http-api.md`.
+
+    - Values are texts, as they are stored: sealed ones are ciphertext, and no candidate of a rollout takes their place.
+    - An unknown parameter or member of a request is refused. In a request, a member that is null counts as missing unless said otherwise.
+    - Later releases may add members to answers, and problem types. Ignore what you do not know.
+    - Each `GET` also answers `HEAD`.
+servers: [{url: 'https://{node}', variables: {node: {default: 'localhost:7602', description: The address given to httpApi.}}}]
+security: [{bearer: []}]
+
+paths:
+  /v1/caller:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getCaller
+      summary: Who the token is, and its grants. Needs no right.
+      responses:
+        '200':
+          description: OK
+          headers: &plain {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Caller'}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/head:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getHead
+      summary: How far this node is.
+      parameters: [{name: sync, in: query, schema: {type: boolean}, description: Catch up with the leader first.},
+                   {name: history, in: query, schema: {type: boolean}, description: Wait until this node has fetched the history.}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Head'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/status:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getStatus
+      summary: All nodes and their problems. Needs READ on everything.
+      parameters: [{name: wait, in: query, schema: {$ref: '#/components/schemas/Duration'}, description: 'For nodes not heard yet; default 1s, at most 1m.'}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Status'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/adoption:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getAdoption
+      summary: Which nodes have applied some revisions, such as the setBy of a write.
+      parameters: [{name: revision, in: query, required: true, schema: {type: array, items: {$ref: '#/components/schemas/Revision'}, minItems: 1, maxItems: 50}},
+                   {name: wait, in: query, schema: {$ref: '#/components/schemas/Duration'}, description: 'For pending nodes; default 1s, at most 10s.'}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Adoption'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sealing:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getSealing
+      summary: The sealed prefixes under which the caller may read, with their public keys.
+      parameters: [{$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200':
+          description: OK
+          headers: &tagged {ETag: {$ref: '#/components/headers/ETag'},
+            Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Sealing'}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/keys/{namespace}/{key}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/key'}, {$ref: '#/components/parameters/atLeast'},
+                 {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getKey
+      summary: One value.
+      parameters: [{name: format, in: query, schema: {const: text}, description: The value alone. A sealed one is then the problem sealed.},
+                   {$ref: '#/components/parameters/wait'}, {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200':
+          description: The key.
+          headers: *tagged
+          content: {application/json: {schema: {$ref: '#/components/schemas/Key'}}, text/plain: {schema: {type: string}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: putKey
+      summary: Sets a value. Under a sealed prefix the node seals plaintext with the public key.
+      parameters: [{name: expiresAfter, in: query, schema: {$ref: '#/components/schemas/Duration'}, description: Then the earlier value comes back.},
+                   {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
+                   {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      requestBody: {description: 'The value in UTF-8, whatever the Content-Type.', content: {text/plain: {schema: {type: string}}}}
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+    delete:
+      operationId: removeKey
+      summary: Removes a key.
+      parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
+                   {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+  /v1/transactions:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    post:
+      operationId: commitTransaction
+      summary: Changes keys of several namespaces as one commit, if the conditions hold.
+      parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
+                   {$ref: '#/components/parameters/IfMatch'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Transaction'}}}}
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+  /v1/namespaces:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: listNamespaces
+      summary: The namespaces that the caller may read, sorted.
+      parameters: [{name: in, in: query, schema: {type: string}, description: Only this namespace and those below it.},
+                   {name: contents, in: query, schema: {type: boolean}, description: 'With values and rules, in pages of about 4 MiB.'},
+                   {name: after, in: query, schema: {type: string}, description: The next of the previous page.},
+                   {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/Namespaces'}}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: patchNamespaces
+      summary: Changes values and rules of several namespaces as one commit, beyond the limits of a transaction.
+      description: If-Match covers every namespace that is named, also one without changes, and its rules if it has that member.
+      parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
+                   {$ref: '#/components/parameters/IfMatch'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Patch'}}}}
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+  /v1/namespaces/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getNamespace
+      summary: All values of a namespace. Not found if it has never had a key.
+      parameters: [{$ref: '#/components/parameters/format'}, {$ref: '#/components/parameters/wait'}, {$ref: '#/components/parameters/IfMatch'},
+                   {$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200':
+          description: The values; with format=json an object of them alone, nested at the dots of their keys.
+          headers: *tagged
+          content:
+            application/json: {schema: {anyOf: [{$ref: '#/components/schemas/Namespace'}, {type: object, title: With format=json}]}}
+            application/yaml: {schema: {type: string}}
+            text/plain: {schema: {type: string}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: replaceNamespace
+      summary: Sets these values and removes all others.
+      parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
+                   {$ref: '#/components/parameters/IfMatch'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Import'}}}}
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+    patch:
+      operationId: mergeNamespace
+      summary: Sets these values and keeps the others.
+      parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
+                   {$ref: '#/components/parameters/IfMatch'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Import'}}}}
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+  /v1/layers/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getLayers
+      summary: What an application sees of a namespace, its parents and global. Needs READ on each layer that has keys.
+      parameters: [{$ref: '#/components/parameters/format'}, {$ref: '#/components/parameters/without'}, {$ref: '#/components/parameters/wait'},
+                   {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200':
+          description: The values; with format=json an object of them alone, nested at the dots of their keys.
+          headers: *tagged
+          content:
+            application/json: {schema: {anyOf: [{$ref: '#/components/schemas/LayeredValues'}, {type: object, title: With format=json}]}}
+            application/yaml: {schema: {type: string}}
+            text/plain: {schema: {type: string}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/origins/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getOrigins
+      summary: For each key of the layers, which layers have it and which one counts.
+      parameters: [{$ref: '#/components/parameters/without'}, {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/Origins'}}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/changes/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getChanges
+      summary: The commits of a namespace after a position, each once and in order.
+      description: |
+        The complete state takes their place without `after`, if that is of another cluster or epoch, or if the node has forgotten them.
+        A wait also ends, without events, when `Confab-Connection` changes.
+      parameters: [{name: after, in: query, schema: {$ref: '#/components/schemas/Position'}, description: The position of the previous answer.},
+                   {name: key, in: query, schema: {type: string}, description: Only this key.},
+                   {name: prefix, in: query, schema: {type: string}, description: Only keys that begin with this.},
+                   {$ref: '#/components/parameters/wait'}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Changes'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/history:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getAudit
+      summary: The commits of all namespaces, newest first, with the changes that the caller may read.
+      parameters: [{$ref: '#/components/parameters/last'}, {$ref: '#/components/parameters/upTo'}, {$ref: '#/components/parameters/IfMatch'},
+                   {$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/Audit'}}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/history/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getHistory
+      summary: The commits of a namespace, newest first.
+      parameters: [{name: key, in: query, schema: {type: string}, description: Only those of this key.},
+                   {$ref: '#/components/parameters/last'}, {$ref: '#/components/parameters/upTo'}, {$ref: '#/components/parameters/IfMatch'},
+                   {$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/History'}}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/differences/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getDifference
+      summary: Compares two moments of a namespace, or two namespaces. Takes either from or with.
+      parameters: [{name: from, in: query, schema: {$ref: '#/components/schemas/Moment'}},
+                   {name: to, in: query, schema: {$ref: '#/components/schemas/Moment'}, description: Only with from; default now.},
+                   {name: with, in: query, schema: {type: string}, description: Another namespace.},
+                   {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/Difference'}}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/rollbacks/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    post:
+      operationId: rollBack
+      summary: Writes the values of an earlier moment as a new commit.
+      parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
+                   {$ref: '#/components/parameters/IfMatch'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Rollback'}}}}
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+  /v1/labels/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: listLabels
+      summary: The names that revisions of a namespace were given.
+      parameters: [{$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/Labels'}}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: setLabel
+      summary: Names a revision.
+      parameters: [{name: revision, in: query, schema: {$ref: '#/components/schemas/Revision'}, description: Default the present one.},
+                   {name: move, in: query, schema: {type: boolean}, description: Allows a label that exists.},
+                   {$ref: '#/components/parameters/label'}, {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}]
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+    delete:
+      operationId: removeLabel
+      summary: Removes a label.
+      parameters: [{$ref: '#/components/parameters/label'}, {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}]
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+  /v1/schemas/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getSchema
+      summary: The rules of a namespace, and the values that break them.
+      parameters: [{$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/Schema'}}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: replaceSchema
+      summary: Sets these rules and removes all others. Needs SCHEMA.
+      parameters: [{$ref: '#/components/parameters/force'}, {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'},
+                   {$ref: '#/components/parameters/dryRun'}, {$ref: '#/components/parameters/IfMatch'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RuleChanges'}}}}
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+    patch:
+      operationId: mergeSchema
+      summary: Sets or removes these rules and keeps the others. Needs SCHEMA.
+      parameters: [{$ref: '#/components/parameters/force'}, {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'},
+                   {$ref: '#/components/parameters/dryRun'}, {$ref: '#/components/parameters/IfMatch'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RuleChanges'}}}}
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+  /v1/pending:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: listPending
+      summary: The temporary values and scheduled changes all of whose namespaces the caller may read.
+      parameters: [{$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/PendingList'}}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/pending/{pending}:
+    parameters: [{$ref: '#/components/parameters/pending'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    delete:
+      operationId: cancelPending
+      summary: Cancels a scheduled change, or the expiry of a temporary value.
+      parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}]
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+  /v1/rollouts:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: listRollouts
+      summary: The open and the last ended rollouts that have a namespace which the caller may read.
+      parameters: [{name: open, in: query, schema: {type: boolean}, description: Only running and paused ones.}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Rollouts'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: startRollout
+      summary: Gives new values to more and more nodes or requests, and then to all.
+      parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
+                   {$ref: '#/components/parameters/IfMatch'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RolloutStart'}}}}
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/RolloutStarted'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/rollouts/{id}:
+    parameters: [{$ref: '#/components/parameters/id'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getRollout
+      summary: One rollout; a wait lasts until it has ended. Needs READ on all its namespaces.
+      parameters: [{$ref: '#/components/parameters/wait'}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Rollout'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/rollouts/{id}/evidence:
+    parameters: [{$ref: '#/components/parameters/id'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getEvidence
+      summary: Asks the nodes that have the candidates how they are.
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Evidence'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/rollouts/{id}/actions/{action}:
+    parameters: [{$ref: '#/components/parameters/id'}, {$ref: '#/components/parameters/action'}, {$ref: '#/components/parameters/atLeast'},
+                 {$ref: '#/components/parameters/timeout'}]
+    post:
+      operationId: controlRollout
+      summary: Steers a rollout. Needs WRITE on all its namespaces.
+      parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}]
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+
+components:
+  securitySchemes:
+    bearer:
+      type: http
+      scheme: bearer
+      description: A token from one of the node's token files or, only while grants are enforced, a JWT of one of its issuers.
+
+  parameters:
+    namespace: {name: namespace, in: path, required: true, schema: {type: string}, description: Its slashes may be plain or escaped.}
+    key: {name: key, in: path, required: true, schema: {type: string}, description: Its slashes must be escaped.}
+    pending: {name: pending, in: path, required: true, schema: {type: string}, description: An id from the list.}
+    id: {name: id, in: path, required: true, schema: {type: string}}
+    action: {name: action, in: path, required: true, schema: {enum: [pause, resume, advance, promote, abort]}}
+    atLeast: {name: atLeast, in: query, schema: {$ref: '#/components/schemas/Position'}, description: 'Waits until this node is that far, to read what another has written.'}
+    timeout: {name: timeout, in: query, schema: {$ref: '#/components/schemas/Duration'}, description: 'For atLeast, If-Match and a write; at most 1m.'}
+    wait:
+      name: wait
+      in: query
+      schema: {$ref: '#/components/schemas/Duration'}
+      description: A long poll of at most 5m. A read with an ETag waits for a change if it has If-None-Match, and otherwise until the thing exists.
+    format: {name: format, in: query, schema: {enum: [properties, yaml, json]}, description: 'The values alone, as a configuration file.'}
+    without: {name: without, in: query, schema: {$ref: '#/components/schemas/Texts'}, description: Lower layers to leave out.}
+    last: {name: last, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 20}, description: How many commits at most.}
+    upTo: {name: upTo, in: query, schema: {$ref: '#/components/schemas/Revision'}, description: 'The newest revision, such as the next of the previous page.'}
+    label: {name: label, in: query, required: true, schema: {type: string}}
+    force: {name: force, in: query, schema: {type: boolean}, description: Sets the rules though present values break them.}
+    because: {name: because, in: query, schema: {type: string}, description: The reason for the history.}
+    as: {name: as, in: query, schema: {type: string}, description: 'An author for the history, shown beside who the token is.'}
+    dryRun: {name: dryRun, in: query, schema: {type: boolean}, description: Shows what would happen and writes nothing. Needs only READ.}
+    IfMatch:
+      name: If-Match
+      in: header
+      schema: {type: string}
+      description: For a read and for a key, its ETag or *. For other writes, an ETag or position after which their namespaces must not have changed.
+    IfNoneMatch:
+      name: If-None-Match
+      in: header
+      schema: {type: string}
+      description: For a read, the ETags that the client has. For the write of a key, * if it must not exist.
+
+  headers:
+    ETag: {required: true, schema: {type: string, pattern: '^"[\w-]{32}"$'}, description: A position in quotes; the same on every node.}
+    Position: {required: true, schema: {$ref: '#/components/schemas/Position'}, description: How far the node was.}
+    Connection:
+      required: true
+      schema: {enum: [joining, ready, degraded, isolated, closed]}
+      description: Unless it is ready, the node may be missing changes.
+
+  responses:
+    NotModified: {description: 'The client has this, or something newer.', headers: *tagged}
+    Written:
+      description: The write was decided, or tried.
+      headers: *plain
+      content: {application/json: {schema: {oneOf: [{$ref: '#/components/schemas/Written'}, {$ref: '#/components/schemas/Tried'}], unevaluatedProperties: false}}}
+    Problem:
+      description: The request failed. Nothing was written, unless the type is outcome-unknown or internal.
+      headers:
+        WWW-Authenticate: {schema: {const: Bearer}, description: With status 401.}
+        Retry-After: {schema: {type: integer}, description: With status 503.}
+        Allow: {schema: {type: string}, description: With status 405.}
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+
+  schemas:
+    Position: {type: string, pattern: '^[\w-]{32}$', description: 'A revision with its cluster and epoch, since revisions repeat after a restore. Opaque.'}
+    Revision: {type: integer, format: int64, minimum: 0}
+    Duration: {type: string, description: With its unit., examples: [500ms, 30s, PT5M]}
+    Time: {type: string, format: date-time}
+    Moment: {type: [string, integer], description: 'A revision, a time with its offset, or a label.'}
+    Right: {enum: [READ, WRITE, SCHEMA, ADMIN]}
+    Sealed: {const: true, description: 'Present if values here are sealed, and may be ciphertext.'}
+    Texts: {type: array, items: {type: string}}
+    TextsByName: {type: object, additionalProperties: {type: string}}
+    NewValue: {type: [string, number, boolean], description: A number or boolean counts as the text that it is written with.}
+    NewValues: {type: object, additionalProperties: {type: [string, number, boolean, 'null']}, description: Null removes the entry.}
+
+    Problem:
+      description: RFC 9457.
+      type: object
+      required: [type, title, status, detail]
+      additionalProperties: false
+      properties:
+        type:
+          oneOf:
+            - {const: 'urn:confab:problem:bad-request', description: '400, 408: correct the request.'}
+            - {const: 'urn:confab:problem:invalid-token', description: '401: get another token.'}
+            - {const: 'urn:confab:problem:denied', description: '403: a right is missing.'}
+            - {const: 'urn:confab:problem:not-found', description: '404'}
+            - {const: 'urn:confab:problem:method-not-allowed', description: '405'}
+            - {const: 'urn:confab:problem:conflict', description: '409: a condition does not hold; read again.'}
+            - {const: 'urn:confab:problem:refused', description: '409: the present state does not allow it.'}
+            - {const: 'urn:confab:problem:rules-upgrade-required', description: '409: the cluster must be upgraded first.'}
+            - {const: 'urn:confab:problem:sealed', description: '409: it would need a private key.'}
+            - {const: 'urn:confab:problem:history-gone', description: '410: that revision is no longer kept.'}
+            - {const: 'urn:confab:problem:precondition-failed', description: '412: If-Match or If-None-Match does not hold; read again.'}
+            - {const: 'urn:confab:problem:other-epoch', description: '412: the position is of another cluster, or from before a restore.'}
+            - {const: 'urn:confab:problem:too-large', description: '413, 414, 431: the limits are 16 MiB of body, 8 KiB of URL, 32 KiB of headers.'}
+            - {const: 'urn:confab:problem:invalid-value', description: '422: a value breaks a rule.'}
+            - {const: 'urn:confab:problem:limit-exceeded', description: '422: a limit of the cluster.'}
+            - {const: 'urn:confab:problem:internal', description: '500: a bug; the log of the node has it.'}
+            - {const: 'urn:confab:problem:no-quorum', description: '503: nothing was written; safe to retry.'}
+            - {const: 'urn:confab:problem:unavailable', description: '503: the node is starting, closing, busy or behind; retry, or ask another.'}
+            - {const: 'urn:confab:problem:outcome-unknown', description: '504: it may be committed, also later; retry only with a condition.'}
+        title: {type: string}
+        status: {type: integer}
+        detail: {type: string, description: For people.}
+        principal: {type: string, description: 'Who was denied, unless it is for a rollout or for having no grant.'}
+        right: {$ref: '#/components/schemas/Right'}
+        namespace: {type: string, description: Of a denial or conflict.}
+        key: {type: string, description: Of a conflict.}
+        revision: {type: integer, description: At which the conflict was found.}
+        actual: {type: integer, description: 'The version of the key, or the last revision of the namespace, in a conflict.'}
+        violations: {$ref: '#/components/schemas/Violations'}
+        count: {type: integer, description: How many violations there are; the list may be shorter.}
+        oldestReadable: {$ref: '#/components/schemas/Revision'}
+    Violations: {type: array, items: {type: object, additionalProperties: false, required: [namespace, key, rule, expected, found], properties: {
+      namespace: {type: string}, key: {type: string}, rule: {type: string}, expected: {type: string}, found: {type: string}}}}
+
+    Transaction:
+      type: object
+      required: [changes]
+      additionalProperties: false
+      properties:
+        changes:
+          type: array
+          minItems: 1
+          items:
+            type: object
+            required: [namespace, key]
+            additionalProperties: false
+            properties: {namespace: {type: string}, key: {type: string}, value: {$ref: '#/components/schemas/NewValue'}, expiresAfter: {$ref: '#/components/schemas/Duration'}, remove: {type: boolean}}
+            oneOf: [{required: [value]}, {required: [remove], properties: {remove: {const: true}}}]
+        conditions:
+          type: array
+          items:
+            type: object
+            required: [namespace]
+            unevaluatedProperties: false
+            properties: {namespace: {type: string}}
+            oneOf:
+              - {required: [key, version], properties: {key: {type: string}, version: {type: integer, description: 0 if the key must not exist.}}}
+              - {required: [unchangedSince], properties: {unchangedSince: {$ref: '#/components/schemas/Position'}}}
+        onlyIfChanged: {type: boolean, description: Makes no commit if all values are stored already.}
+        effectiveAt: {$ref: '#/components/schemas/Time', description: Schedules the changes.}
+    Import: {type: object, additionalProperties: false, required: [values], properties: {
+      values: {type: object, additionalProperties: {$ref: '#/components/schemas/NewValue'}}}}
+    Patch: {type: object, additionalProperties: false, properties: {
+      namespaces: {type: object, additionalProperties: {type: object, additionalProperties: false, properties: {values: {$ref: '#/components/schemas/NewValues'}, rules: {$ref: '#/components/schemas/NewValues'}}}}}}
+    RuleChanges: {type: object, additionalProperties: false, required: [rules], properties: {
+      rules: {$ref: '#/components/schemas/NewValues', description: By target.}}}
+    Rollback: {type: object, additionalProperties: false, required: [to], properties: {
+      to: {$ref: '#/components/schemas/Moment'}, keys: {$ref: '#/components/schemas/Texts', description: Default all.},
+      withRules: {type: boolean, description: 'Also the rules of the namespace, which needs SCHEMA.'}}}
+    RolloutStart: {type: object, additionalProperties: false, required: [namespaces, steps], properties: {
+      namespaces: {type: object, additionalProperties: {type: object, additionalProperties: false, properties: {values: {$ref: '#/components/schemas/NewValues'}}}},
+      steps: {type: array, minItems: 1, items: {type: [string, integer]}, examples: [[1, 10%, 50%]]},
+      observe: {$ref: '#/components/schemas/Duration', description: How long each step is observed.},
+      paused: {type: boolean, description: Stays at its first step until told.},
+      requests: {type: boolean, description: 'The steps are shares of requests, not of nodes.'},
+      labels: {$ref: '#/components/schemas/TextsByName', description: Only nodes with these labels.}}}
+
+    Written: {type: object, required: [outcome, revision, position, setBy, abortedRollouts, openRollouts], properties: {
+      outcome: {enum: [committed, unchanged]}, revision: {$ref: '#/components/schemas/Revision'}, position: {$ref: '#/components/schemas/Position'},
+      setBy: {type: array, items: {$ref: '#/components/schemas/Revision'}, description: 'The commits that set its keys, newest first, for /v1/adoption.'},
+      abortedRollouts: {$ref: '#/components/schemas/Notices'}, openRollouts: {$ref: '#/components/schemas/Notices', description: Their candidates stay in use.},
+      breaches: {$ref: '#/components/schemas/Violations', description: Of forced rules.}}}
+    Tried: {description: The answer to a dry run., type: object, required: [accepted, revision, position, differences, abortedRollouts, openRollouts], properties: {
+      accepted: {type: boolean}, revision: {$ref: '#/components/schemas/Revision'},
+      position: {$ref: '#/components/schemas/Position', description: 'With this in If-Match, a write of namespaces does what was shown, or nothing.'},
+      differences: {type: array, items: {$ref: '#/components/schemas/Difference'}}, refusal: {$ref: '#/components/schemas/Problem'},
+      denial: {$ref: '#/components/schemas/Problem', description: The right that the write would lack.}, abortedRollouts: {$ref: '#/components/schemas/Notices'},
+      openRollouts: {$ref: '#/components/schemas/Notices'}, breaches: {$ref: '#/components/schemas/Violations', description: Of forced rules.}}}
+    RolloutStarted:
+      type: object
+      required: [plan]
+      unevaluatedProperties: false
+      properties: {plan: {$ref: '#/components/schemas/Texts', description: 'Which nodes get it when, for people.'}}
+      oneOf:
+        - {$ref: '#/components/schemas/Tried'}
+        - required: [id, position, abortedRollouts, openRollouts]
+          properties:
+            id: {type: string}
+            position: {$ref: '#/components/schemas/Position'}
+            abortedRollouts: {$ref: '#/components/schemas/Notices'}
+            openRollouts: {$ref: '#/components/schemas/Notices'}
+    Notices: {type: array, items: {$ref: '#/components/schemas/Notice', unevaluatedProperties: false}}
+    Notice: {type: object, required: [id, namespaces, author, progress, audience], properties: {
+      id: {type: string}, namespaces: {$ref: '#/components/schemas/Texts', description: Those that the caller may read.}, author: {type: string},
+      progress: {type: string}, audience: {enum: [nodes, requests]}}}
+    Difference: {description: 'In a dry run or rollout under a sealed prefix, after is empty.', type: object, additionalProperties: false,
+      required: [namespace, from, to, changes], properties: {
+      namespace: {type: string}, from: {type: string}, to: {type: string}, sealed: {$ref: '#/components/schemas/Sealed'},
+      changes: {type: array, items: {$ref: '#/components/schemas/Change', unevaluatedProperties: false}}}}
+    Change: {type: object, required: [key], properties: {
+      key: {type: string}, before: {type: string, description: Missing if it is added.}, after: {type: string, description: Missing if it is removed.}}}
+    VersionedChanges: {type: array, items: {$ref: '#/components/schemas/Change', required: [version], properties: {version: {type: integer}}, unevaluatedProperties: false}}
+    Commit: {type: object, required: [revision, time, author, reason], properties: {
+      revision: {$ref: '#/components/schemas/Revision'}, time: {$ref: '#/components/schemas/Time'}, author: {type: string}, reason: {type: string}}}
+
+    Caller: {type: object, additionalProperties: false, required: [principals, grants], properties: {
+      principals: {$ref: '#/components/schemas/Texts', description: 'Who it is, and then its groups.'},
+      grants: {type: array, items: {type: object, additionalProperties: false, required: [principal, namespace, right], properties: {
+        principal: {type: string}, namespace: {type: string}, right: {$ref: '#/components/schemas/Right'}}}}}}
+    Head: {type: object, additionalProperties: false, required: [cluster, node, position, revision, valueBytesMax], properties: {
+      cluster: {type: string}, node: {type: string}, position: {$ref: '#/components/schemas/Position'}, revision: {$ref: '#/components/schemas/Revision'},
+      leader: {type: string}, valueBytesMax: {type: integer}, synced: {const: true, description: Present if sync succeeded.},
+      history: {type: boolean, description: 'Whether it has all of it, if asked.'}}}
+    Sealing: {type: object, additionalProperties: false, required: [prefixes], properties: {
+      prefixes: {type: array, items: {type: object, additionalProperties: false, required: [prefix, keyId, publicKey], properties: {
+        prefix: {type: string}, keyId: {type: string}, publicKey: {type: string, description: The 32 bytes of an X25519 key in Base64.}}}}}}
+    Key: {type: object, additionalProperties: false, required: [namespace, key, value, version, revision], properties: {
+      namespace: {type: string}, key: {type: string}, value: {type: string}, version: {type: integer, description: For the conditions of a transaction.},
+      revision: {$ref: '#/components/schemas/Revision'}, sealed: {$ref: '#/components/schemas/Sealed'}}}
+    Namespace: {type: object, additionalProperties: false, required: [namespace, values], properties: {
+      namespace: {type: string}, sealed: {$ref: '#/components/schemas/Sealed'}, values: {$ref: '#/components/schemas/TextsByName'}}}
+    Namespaces: {type: object, additionalProperties: false, required: [namespaces], properties: {
+      next: {type: string, description: Present if there is another page.},
+      namespaces: {type: array, items: {type: object, additionalProperties: false, required: [namespace, keys], properties: {
+        namespace: {type: string}, keys: {type: integer}, sealed: {$ref: '#/components/schemas/Sealed'}, values: {$ref: '#/components/schemas/TextsByName'},
+        rules: {$ref: '#/components/schemas/TextsByName'}}}}}}
+    Layers: {type: object, required: [namespace, layers, sealedLayers], properties: {
+      namespace: {type: string}, layers: {$ref: '#/components/schemas/Texts', description: The one that wins first.},
+      sealedLayers: {$ref: '#/components/schemas/Texts'}}}
+    LayeredValues: {$ref: '#/components/schemas/Layers', unevaluatedProperties: false, required: [values], properties: {
+      values: {$ref: '#/components/schemas/TextsByName'}}}
+    Origins: {$ref: '#/components/schemas/Layers', unevaluatedProperties: false, required: [keys], properties: {
+      keys: {type: object, additionalProperties: {$ref: '#/components/schemas/Origin'}}}}
+    Origin: {type: object, additionalProperties: false, required: [held], properties: {
+      from: {type: string, description: The layer that counts.}, spelled: {type: string, description: 'The spelling that counts, if it is another.'},
+      held: {type: array, items: {type: object, additionalProperties: false, required: [layer, value, revision], properties: {
+        layer: {type: string}, value: {type: string}, revision: {$ref: '#/components/schemas/Revision'}}}}}}
+    Changes: {type: object, additionalProperties: false, required: [position, events], properties: {
+      position: {$ref: '#/components/schemas/Position', description: The after of the next request.}, sealed: {$ref: '#/components/schemas/Sealed'},
+      events: {type: array, items: {oneOf: [{$ref: '#/components/schemas/CommitEvent'}, {$ref: '#/components/schemas/StateEvent'}]}}}}
+    CommitEvent: {$ref: '#/components/schemas/Commit', unevaluatedProperties: false, required: [kind, changes], properties: {
+      kind: {const: commit}, changes: {$ref: '#/components/schemas/VersionedChanges'}}}
+    StateEvent: {description: Replaces all that the client has., type: object, additionalProperties: false, required: [kind, revision, time, values], properties: {
+      kind: {const: state}, revision: {$ref: '#/components/schemas/Revision'}, time: {$ref: '#/components/schemas/Time'},
+      values: {$ref: '#/components/schemas/TextsByName'}}}
+    History: {type: object, additionalProperties: false, required: [commits], properties: {
+      sealed: {$ref: '#/components/schemas/Sealed'}, next: {$ref: '#/components/schemas/Revision', description: The upTo of the next page.},
+      commits: {type: array, items: {$ref: '#/components/schemas/Commit', unevaluatedProperties: false, required: [node, changes], properties: {
+        node: {type: string}, rolledBackBy: {$ref: '#/components/schemas/Revision'}, changes: {$ref: '#/components/schemas/VersionedChanges'}}}}}}
+    Audit: {type: object, additionalProperties: false, required: [commits], properties: {
+      next: {$ref: '#/components/schemas/Revision', description: The upTo of the next page; this one may be empty though.},
+      commits: {type: array, items: {$ref: '#/components/schemas/Commit', unevaluatedProperties: false, required: [node, changes], properties: {
+        node: {type: string},
+        changes: {type: array, items: {$ref: '#/components/schemas/Change', unevaluatedProperties: false, required: [what, namespace], properties: {
+          what: {type: string, description: 'Such as value, label, grant or rollout.'}, namespace: {type: string}}}}}}}}}
+    Labels: {type: object, additionalProperties: false, required: [namespace, labels], properties: {
+      namespace: {type: string}, labels: {type: object, additionalProperties: {$ref: '#/components/schemas/Revision'}}}}
+    Schema: {type: object, additionalProperties: false, required: [namespace, rules, breaches], properties: {
+      namespace: {type: string}, rules: {$ref: '#/components/schemas/TextsByName', description: By target.}, breaches: {$ref: '#/components/schemas/Violations'}}}
+    PendingList: {type: object, additionalProperties: false, required: [pending], properties: {
+      pending: {type: array, items: {oneOf: [{$ref: '#/components/schemas/Expiry'}, {$ref: '#/components/schemas/Scheduled'}]}}}}
+    Pending: {type: object, required: [id, due, revision, author, node, reason, namespaces], properties: {
+      id: {type: string}, due: {$ref: '#/components/schemas/Time'}, revision: {$ref: '#/components/schemas/Revision'}, author: {type: string},
+      node: {type: string}, reason: {type: string}, namespaces: {$ref: '#/components/schemas/Texts'}}}
+    Expiry: {$ref: '#/components/schemas/Pending', unevaluatedProperties: false, required: [namespace, key], properties: {
+      namespace: {type: string}, key: {type: string}, beneath: {type: string, description: The value that comes back.},
+      sealed: {$ref: '#/components/schemas/Sealed'}}}
+    Scheduled: {$ref: '#/components/schemas/Pending', unevaluatedProperties: false, required: [changes], properties: {
+      changes: {$ref: '#/components/schemas/Texts', description: For people.}}}
+    Rollouts: {type: object, additionalProperties: false, required: [rollouts], properties: {
+      rollouts: {type: array, items: {$ref: '#/components/schemas/Rollout'}}}}
+    Rollout: {$ref: '#/components/schemas/Notice', unevaluatedProperties: false,
+      required: [phase, step, steps, labels, observationMillis, started, reason, revision, note, summary, differences, nodes, otherNodes], properties: {
+      phase: {enum: [running, paused, promoted, aborted]}, step: {type: integer, description: From 1; 0 before the first.},
+      steps: {$ref: '#/components/schemas/Texts'}, labels: {$ref: '#/components/schemas/TextsByName'}, observationMillis: {type: integer},
+      started: {$ref: '#/components/schemas/Time'}, reason: {type: string}, revision: {$ref: '#/components/schemas/Revision'},
+      note: {type: string, description: Why it came to this phase or step. Empty unless the caller may read all its namespaces.}, summary: {type: string},
+      differences: {type: array, items: {$ref: '#/components/schemas/Difference'}},
+      nodes: {$ref: '#/components/schemas/Texts', description: Those that are to have the candidates.},
+      otherNodes: {$ref: '#/components/schemas/TextsByName', description: Why each of the others is not. Empty as the note is.}}}
+    Evidence: {description: By node., type: object, additionalProperties: false, required: [wellMillis, unwell, pending, silent], properties: {
+      wellMillis: {type: object, additionalProperties: {type: integer}}, unwell: {$ref: '#/components/schemas/TextsByName'},
+      pending: {$ref: '#/components/schemas/Texts'}, silent: {$ref: '#/components/schemas/Texts'}}}
+    Adoption: {description: Each node is in one of the first four., type: object, additionalProperties: false,
+      required: [applied, rejecting, pending, silent, restarts], properties: {
+      applied: {$ref: '#/components/schemas/Texts'}, rejecting: {$ref: '#/components/schemas/TextsByName', description: With the reason.},
+      pending: {$ref: '#/components/schemas/Texts'}, silent: {$ref: '#/components/schemas/Texts'},
+      restarts: {type: array, items: {$ref: '#/components/schemas/Restart', unevaluatedProperties: false, required: [node], properties: {
+        node: {type: string}}}}}}
+    Restart: {description: A key that takes effect only after a restart., type: object, required: [namespace, key, bean], properties: {
+      namespace: {type: string}, key: {type: string}, bean: {type: string}}}
+    Status: {type: object, additionalProperties: false, required: [revision, rules, access, protected, unprotected, voters, problems, notes, nodes], properties: {
+      revision: {$ref: '#/components/schemas/Revision'}, leader: {type: string}, rules: {type: integer, description: The protocol version.},
+      access: {enum: ['off', observing, enforcing]}, protected: {type: boolean, description: Whether nodes believe only the voters.},
+      unprotected: {$ref: '#/components/schemas/Texts'}, problem: {type: string, description: Of this node.}, voters: {$ref: '#/components/schemas/Texts'},
+      problems: {$ref: '#/components/schemas/Texts', description: 'Of the cluster, the worst first; empty if all is well.'},
+      notes: {$ref: '#/components/schemas/Texts'},
+      nodes: {type: array, items: {type: object, additionalProperties: false, required: [node, role, state, address, labels], properties: {
+        node: {type: string}, role: {enum: [leader, voter, follower]}, state: {type: string, description: 'Such as alive, left or silent.'},
+        revision: {$ref: '#/components/schemas/Revision'}, behind: {type: integer, description: In revisions.}, heardMillisAgo: {type: integer},
+        address: {type: string}, certificate: {type: string}, labels: {$ref: '#/components/schemas/TextsByName'}, problem: {type: string},
+        pendingRestarts: {type: array, items: {$ref: '#/components/schemas/Restart', unevaluatedProperties: false}}, rejectedValueCount: {type: integer},
+        rejectedValues: {type: array, items: {type: object, additionalProperties: false, required: [setting, key, revision, author, reason], properties: {
+          setting: {type: string}, key: {type: string}, revision: {$ref: '#/components/schemas/Revision'}, author: {type: string}, reason: {type: string}}}}}}}}}
