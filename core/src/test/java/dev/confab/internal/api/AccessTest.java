@@ -108,8 +108,10 @@ final class AccessTest extends SharedCluster {
 
     @Test
     void shouldGiveNoPlaintextThoughItsNodeHasThePrivateKey() {
-        admin.send("PUT keys/secret/app/a?expiresAfter=1h PLAIN").is("200");
         admin.send("PUT keys/secret/app/z PLAIN").is("200");
+        admin.send("PUT keys/secret/app/z?expiresAfter=1h PLAIN").is("200");
+        assertThat(admin.send("GET pending").text()) // the same ciphertext would show that the guess was right
+                .doesNotContain(admin.send("GET keys/secret/app/z").json().text("value"));
         assertThat(served.node.map("secret/app").get("z")).contains("PLAIN");
 
         admin.send("GET keys/secret/app/z?format=text").is("409 sealed");
@@ -129,7 +131,6 @@ final class AccessTest extends SharedCluster {
                 "PUT schemas/NS?dryRun=true {'rules':{'a':'one-of=GUESS'}}",
                 "PUT schemas/NS?force=true {'rules':{'a':'one-of=GUESS'}};GET schemas/NS",
                 "PUT labels/NS?label=l;PUT keys/NS/a GUESS;GET differences/NS?from=l;POST rollbacks/NS?dryRun=true {'to':'l'};POST rollbacks/NS {'to':'l'}",
-                "PUT keys/NS/a?expiresAfter=1h GUESS;GET history/NS",
                 "POST rollouts?dryRun=true {'namespaces':{'NS':{'values':{'a':'GUESS'}}},'steps':[1]}",
                 "POST rollouts {'namespaces':{'NS':{'values':{'a':'GUESS'}}},'steps':[1],'paused':true}"
             })

@@ -183,6 +183,7 @@ final class OperationsTest extends SharedCluster {
     @Test
     void shouldStartNoRolloutAfterAChangeThatItsCallerHasNotSeen() {
         ConfigMap map = served.node.map("prod/raced");
+        admin.send("PUT schemas/prod/raced {'rules':{'a':'regex=[a-z]+'}}").is("200"); // adds the node's own conditions
         for (int round = 0; round < 10; round++) {
             long seen = map.put("a", "stable").join().revision();
             CompletableFuture<Outcome.Committed> between = map.put("b", "round " + round);

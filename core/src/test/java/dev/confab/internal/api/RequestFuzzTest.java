@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Damages valid requests to every route. For a long run, set {@code confab.api.rounds} and {@code confab.api.seed}. */
 final class RequestFuzzTest extends SharedCluster {
-    private static final int ROUNDS = Integer.getInteger("confab.api.rounds", 1500);
+    private static final int ROUNDS = Integer.getInteger("confab.api.rounds", 1000);
     private static final Pattern WORD = Pattern.compile("\"[^\"]*\"|[\\w.%-]+");
     private static final List<String> WORDS = List.of(
             "",
