@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Runs the operation that a request names, for a caller who is known. Reads from memory never queue behind writes. Thread-safe. */
@@ -47,8 +46,8 @@ final class Operations {
     /** Does not block, and the future does not fail. */
     CompletableFuture<Response> answer(Request request, ApiCaller caller) {
         return inFlight.run(
-                        () -> CompletableFuture.supplyAsync(() -> route(request, caller), reads)
-                                .thenCompose(Function.identity()),
+                        () -> CompletableFuture.completedFuture(request)
+                                .thenComposeAsync(same -> route(same, caller), reads),
                         Waits::closing)
                 .exceptionally(Operations::failed);
     }

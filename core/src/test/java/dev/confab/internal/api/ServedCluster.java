@@ -120,7 +120,7 @@ final class ServedCluster implements AutoCloseable {
                 "/ID",
                 "/"
                         + node.rollouts().stream()
-                                .max(Comparator.comparing(RolloutStatus::revision))
+                                .max(Comparator.comparingLong(RolloutStatus::revision))
                                 .map(RolloutStatus::id)
                                 .orElse("none"));
     }
