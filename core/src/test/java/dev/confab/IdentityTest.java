@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.gossip.wire.Head;
+import dev.confab.internal.raft.storage.ConfigurationFile;
 import dev.confab.model.NoQuorumException;
 import dev.confab.testing.TestCluster;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -246,5 +248,26 @@ final class IdentityTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The founding names its first disk, which must not pass for the voters that its files have lost. */
+    @Test
+    void shouldVoteAgainOnItsSecondDiskAfterLosingBothListsOfVoters() throws IOException {
+        cluster = TestCluster.of(home, 3).startAll();
+        cluster.stop(0);
+        delete(cluster.directory(0));
+        awaitVote(cluster.start(0));
+        cluster.stop(0);
+        for (String copy : List.of(ConfigurationFile.NAME, ConfigurationFile.COPY)) {
+            Files.delete(cluster.directory(0).resolve("ledger").resolve(copy));
+        }
+
+        awaitVote(cluster.start(0));
+    }
+
+    private static void awaitVote(Confab node) {
+        await().atMost(TestCluster.PATIENCE)
+                .until(() -> node.status().isVoter() && node.status().voters().size() == 3);
+        node.awaitReady(TestCluster.PATIENCE).map("app").put("k", "v").join();
     }
 }

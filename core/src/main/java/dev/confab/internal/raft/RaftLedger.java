@@ -148,13 +148,19 @@ public final class RaftLedger implements Ledger {
             Set<EngineDefect> leftOut) {
         RaftLedger ledger = new RaftLedger(
                 self, options, transport, addresses, clock, listener, onDiskFailure, positionStores, leftOut);
-        boolean isFounder = voters.contains(self) && !ledger.engine.hasLostTheVoters();
-        if (!isFounder && voters.stream().allMatch(self::equals)) {
+        boolean hasLostTheVoters = ledger.engine.hasLostTheVoters();
+        boolean isFounder = voters.contains(self) && !hasLostTheVoters;
+        // Written down in place of the lost list, an earlier disk of this node would make these files seem that disk's.
+        List<VoterId> first = voters.stream()
+                .filter(voter ->
+                        !hasLostTheVoters || voter.equals(self) || !voter.node().equals(self.node()))
+                .toList();
+        if (!isFounder && first.stream().allMatch(self::equals)) {
             ledger.close();
             throw new IllegalStateException("both records of the voters in " + options.directory()
                     + " are damaged, and there is nobody to ask; restore the directory from a copy");
         }
-        ledger.begin(voters, isFounder);
+        ledger.begin(first, isFounder);
         return ledger;
     }
 

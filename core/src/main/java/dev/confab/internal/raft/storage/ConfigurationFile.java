@@ -34,11 +34,16 @@ public final class ConfigurationFile {
         this.current = current;
     }
 
-    /** Opens the file; damaged copies are set aside. */
+    /** Opens the file. A damaged copy is set aside, and written again from the other: the voters may never change again. */
     public static ConfigurationFile open(Disk disk) throws IOException {
         Configuration found = readOrSetAside(disk, NAME);
         Configuration copy = readOrSetAside(disk, COPY);
-        return new ConfigurationFile(disk, found == null ? copy : found);
+        Configuration known = found == null ? copy : found;
+        ConfigurationFile file = new ConfigurationFile(disk, known);
+        if (known != null && (found == null || copy == null)) {
+            file.write(known);
+        }
+        return file;
     }
 
     /** Reads it and changes nothing; null where there is none that can be read. */
