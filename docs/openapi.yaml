@@ -29,7 +29,7 @@ paths:
     get:
       operationId: getHead
       summary: How far this node is.
-      parameters: [{name: sync, in: query, schema: {type: boolean}, description: Catch up with the leader first.},
+      parameters: [{name: sync, in: query, schema: {type: boolean}, description: Catch up with the leader first; without one the answer is no-quorum.},
                    {name: history, in: query, schema: {type: boolean}, description: Wait until this node has fetched the history.}]
       responses:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Head'}}}}
@@ -555,7 +555,7 @@ components:
         principal: {type: string}, namespace: {type: string}, right: {$ref: '#/components/schemas/Right'}}}}}}
     Head: {type: object, additionalProperties: false, required: [cluster, node, position, revision, valueBytesMax], properties: {
       cluster: {type: string}, node: {type: string}, position: {$ref: '#/components/schemas/Position'}, revision: {$ref: '#/components/schemas/Revision'},
-      leader: {type: string}, valueBytesMax: {type: integer}, synced: {const: true, description: Present if sync succeeded.},
+      leader: {type: string}, valueBytesMax: {type: integer},
       history: {type: boolean, description: 'Whether it has all of it, if asked.'}}}
     Sealing: {type: object, additionalProperties: false, required: [prefixes], properties: {
       prefixes: {type: array, items: {type: object, additionalProperties: false, required: [prefix, keyId, publicKey], properties: {
@@ -577,9 +577,9 @@ components:
       values: {$ref: '#/components/schemas/TextsByName'}}}
     Origins: {$ref: '#/components/schemas/Layers', unevaluatedProperties: false, required: [keys], properties: {
       keys: {type: object, additionalProperties: {$ref: '#/components/schemas/Origin'}}}}
-    Origin: {type: object, additionalProperties: false, required: [held], properties: {
-      from: {type: string, description: The layer that counts.}, spelled: {type: string, description: 'The spelling that counts, if it is another.'},
-      held: {type: array, items: {type: object, additionalProperties: false, required: [layer, value, revision], properties: {
+    Origin: {type: object, additionalProperties: false, required: [layers], properties: {
+      from: {type: string, description: The layer that counts.}, usedSpelling: {type: string, description: 'The spelling that counts, if it is another.'},
+      layers: {type: array, items: {type: object, additionalProperties: false, required: [layer, value, revision], properties: {
         layer: {type: string}, value: {type: string}, revision: {$ref: '#/components/schemas/Revision'}}}}}}
     Changes: {type: object, additionalProperties: false, required: [position, events], properties: {
       position: {$ref: '#/components/schemas/Position', description: The after of the next request.}, sealed: {$ref: '#/components/schemas/Sealed'},
@@ -609,7 +609,7 @@ components:
       id: {type: string}, due: {$ref: '#/components/schemas/Time'}, revision: {$ref: '#/components/schemas/Revision'}, author: {type: string},
       node: {type: string}, reason: {type: string}, namespaces: {$ref: '#/components/schemas/Texts'}}}
     Expiry: {$ref: '#/components/schemas/Pending', unevaluatedProperties: false, required: [namespace, key], properties: {
-      namespace: {type: string}, key: {type: string}, beneath: {type: string, description: The value that comes back.},
+      namespace: {type: string}, key: {type: string}, restores: {type: string, description: The value that comes back.},
       sealed: {$ref: '#/components/schemas/Sealed'}}}
     Scheduled: {$ref: '#/components/schemas/Pending', unevaluatedProperties: false, required: [changes], properties: {
       changes: {$ref: '#/components/schemas/Texts', description: For people.}}}

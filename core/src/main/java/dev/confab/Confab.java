@@ -13,7 +13,7 @@ import dev.confab.internal.history.Backup;
 import dev.confab.internal.history.BackupFile;
 import dev.confab.internal.history.HistoryDecryptor;
 import dev.confab.internal.history.SealedAudit;
-import dev.confab.internal.http.HttpCodec;
+import dev.confab.internal.http.CodecDependency;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.node.MetricsAccess;
 import dev.confab.internal.node.Node;
@@ -146,7 +146,7 @@ public final class Confab implements AutoCloseable {
         try {
             ApiOptions api = options.httpApi();
             if (api != null) {
-                HttpCodec.require("httpApi(...)");
+                CodecDependency.require("httpApi(...)");
                 httpApi = ApiServer.listen(api);
             }
             return new Confab(options, startNode.apply(options.node()), statusPage, httpApi);

@@ -175,7 +175,7 @@ public final class Rollout {
     private static String id(Outcome started) {
         if (started instanceof Outcome.Conflict conflict) {
             throw new RolloutException(conflict.failed().namespace() + " was changed in revision " + conflict.actual()
-                    + ", so the rollout was not started; look again, then decide");
+                    + ", so the rollout was not started; read again, then decide");
         }
         return RolloutRecord.id(Writes.committed(started).token().epochCounter(), started.revision());
     }

@@ -65,8 +65,8 @@ public final class HttpApi {
         TokenFile token = new TokenFile(name, file, right, List.of(prefixes));
         if (options.tokens().stream()
                 .anyMatch(other -> other.name().equals(name) != other.file().equals(file))) {
-            throw new IllegalArgumentException("each token must have one name and a file of its own, but " + name
-                    + " or " + file + " is given already with another");
+            throw new IllegalArgumentException("the name " + name + " or the file " + file
+                    + " is already used by another token; give each token a name and a file of its own");
         }
         List<TokenFile> tokens =
                 Stream.concat(options.tokens().stream(), Stream.of(token)).toList();

@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.ApiLimits;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
@@ -14,11 +15,10 @@ import java.util.stream.Collectors;
 
 /** Which nodes applied or rejected a write. Each node is in exactly one of applied, rejecting, pending and silent. Immutable. */
 record AdoptionReport(JsonObject adoption, Collection<String> namespaces) {
-    /** The longest wait that the operation takes. */
-    private static final Duration ASK_MAX = Duration.ofSeconds(10);
+    private static final Duration ASK_MAX = ApiLimits.ADOPTION_WAIT_MAX;
 
     /** Waits until all nodes have applied or rejected what set the keys of the write, or the time is over. */
-    static AdoptionReport await(Cluster cluster, Written written, Duration atMost) {
+    static AdoptionReport await(ClusterClient cluster, Written written, Duration atMost) {
         ApiRequest question = ApiRequest.get("adoption");
         for (String revision : written.answer().texts("setBy")) {
             question = question.with("revision", revision);

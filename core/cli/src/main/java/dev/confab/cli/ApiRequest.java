@@ -26,10 +26,10 @@ record ApiRequest(String method, String path, List<String> query, Map<String, St
         return of("GET", operation, names);
     }
 
-    /** As {@link #of}, with a namespace first. Its slashes stay, unless a proxy would take some away: not every proxy passes an escaped one. */
-    static ApiRequest in(String method, String operation, String namespace, String... names) {
-        List<String> segments =
-                List.of(new Condition.Unchanged(namespace, 0).namespace().split("/", -1));
+    /** As {@link #of}, with a namespace first. Some proxies reject {@code %2F}, so its slashes are escaped only if a segment is blank or dots. */
+    static ApiRequest inNamespace(String method, String operation, String namespace, String... names) {
+        var unused = new Condition.Unchanged(namespace, 0); // refuses a bad name in the words of the library
+        List<String> segments = List.of(namespace.split("/", -1));
         boolean isPlain = segments.stream().noneMatch(segment -> segment.matches("\\s*|\\.\\.?"));
         return of(
                 method,

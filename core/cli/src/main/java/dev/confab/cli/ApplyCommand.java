@@ -5,6 +5,7 @@ import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,7 +38,7 @@ final class ApplyCommand extends WriteCommand {
     @Mixin
     private RolloutOptions options = new RolloutOptions();
 
-    private PlanFile plan = new PlanFile("", Map.of());
+    private PlanFile plan = new PlanFile("", Map.of(), List.of());
 
     @Override
     void prepare() {
@@ -54,14 +55,9 @@ final class ApplyCommand extends WriteCommand {
     }
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         try {
-            return steps == null || plan.changing("values").isEmpty()
-                    ? report(
-                            cluster,
-                            Written.of(
-                                    plan.changing("values"), cluster.send(plan.addTo(request("PATCH", "namespaces")))))
-                    : RolloutOptions.start(this, cluster, rollout(steps));
+            return apply(cluster, plan.changing("values"));
         } catch (Problem e) {
             if (e.type() == Problem.Type.OTHER_EPOCH) {
                 throw new RefusedException(
@@ -83,6 +79,30 @@ final class ApplyCommand extends WriteCommand {
                             conflict.number("revision"),
                             "namespace",
                             conflict.text("namespace")));
+        }
+    }
+
+    /** A rollout has no conditions on schemas, so a dry run checks those. */
+    private Report apply(ClusterClient cluster, List<String> changed) {
+        ApiRequest patch = plan.addTo(request("PATCH", "namespaces"));
+        cluster.sync();
+        changed.forEach(namespace -> SealedOption.refusePlaintext(cluster, namespace, plan.values(namespace)));
+        requireNoLaterRollout(cluster, changed);
+        if (steps == null || changed.isEmpty()) {
+            return report(cluster, new Written(changed, cluster.send(patch)));
+        }
+        cluster.dryRun(patch);
+        return startRollout(cluster, rollout(steps));
+    }
+
+    /** A rollout changes no namespace until it is promoted. The plan may abort it unannounced, or have started it. */
+    private void requireNoLaterRollout(ClusterClient cluster, List<String> changed) {
+        for (JsonObject rollout : cluster.send(ApiRequest.get("rollouts")).objects("rollouts")) {
+            if (!plan.rollouts().contains(rollout.text("id"))
+                    && !Collections.disjoint(rollout.texts("namespaces"), changed)) {
+                throw new RefusedException("conflict: rollout " + rollout.text("id")
+                        + " was started after the plan; nothing was written, plan again");
+            }
         }
     }
 

@@ -35,12 +35,12 @@ final class Approval {
      * @return a conflict if it would now do something else than was approved
      * @throws RefusedException if it is not approved
      */
-    Written write(Cluster cluster, ConfabCommand program, String namespace, ApiRequest write) {
+    Written write(ClusterClient cluster, ConfabCommand program, String namespace, ApiRequest write) {
         for (int attempt = 1; ; attempt++) {
             Preview preview = Preview.of(cluster, write);
             if (isAsked(preview.differences())) {
                 show(program, preview);
-                cluster.send(ApiRequest.get("head").with("sync", true));
+                cluster.sync();
                 return writeApproved(cluster, program, List.of(namespace), write, preview);
             }
             // Nobody is asked, so the difference is shown once it is known to be the one that was written.
@@ -63,7 +63,7 @@ final class Approval {
 
     /** A change of another key does not void the answer, as long as the write still does the same. */
     private static Written writeApproved(
-            Cluster cluster, ConfabCommand program, List<String> namespaces, ApiRequest write, Preview approved) {
+            ClusterClient cluster, ConfabCommand program, List<String> namespaces, ApiRequest write, Preview approved) {
         for (int attempt = 1; ; attempt++) {
             Preview preview = Preview.of(cluster, write);
             if (!preview.hasEffectOf(approved)) {

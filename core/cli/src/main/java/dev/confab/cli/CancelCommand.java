@@ -14,8 +14,8 @@ final class CancelCommand extends WriteCommand {
     private String id = "";
 
     @Override
-    Report run(Cluster cluster) {
-        JsonObject pending = PendingCommand.all(cluster).stream()
+    Report run(ClusterClient cluster) {
+        JsonObject pending = cluster.pending().stream()
                 .filter(each -> each.text("id").equals(id))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException("nothing of the id " + id + " is pending"));

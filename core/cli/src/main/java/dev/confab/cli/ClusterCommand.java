@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionException;
 /** A command that asks the cluster or changes it, through a URL or as a member that joins and leaves. Used once. */
 abstract class ClusterCommand extends ProgramCommand {
     /** Does it. What it throws is told by {@link Failure}. */
-    abstract Report run(Cluster cluster);
+    abstract Report run(ClusterClient cluster);
 
     /** Whether these arguments make it write. A member then acts with the user's token if there is one, else with its certificate. */
     boolean isWriting() {
@@ -51,8 +51,8 @@ abstract class ClusterCommand extends ProgramCommand {
         });
     }
 
-    /** The command is done, whatever becomes of this question. */
-    private static boolean isLeaderless(Cluster cluster) {
+    /** A failure here is ignored: the command has already finished. */
+    private static boolean isLeaderless(ClusterClient cluster) {
         try {
             return !cluster.head().has("leader");
         } catch (Problem | RefusedException | InvalidTokenException e) {

@@ -1,7 +1,9 @@
 package dev.confab.cli;
 
 import dev.confab.access.Credential;
+import dev.confab.internal.api.Problem;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import java.time.Duration;
 import java.util.List;
@@ -112,21 +114,43 @@ final class ConfabCommand {
      * Lets the task work with the cluster: through that URL, or else as a member.
      *
      * @param isWriting whether a member needs the user's token
-     * @param isDecrypting whether a member's node gets the user's private keys
+     * @param isDecrypting whether the user's private keys must fit; a member's node then gets them
      */
-    <T> T use(Optional<String> url, boolean isWriting, boolean isDecrypting, Function<Cluster, T> task) {
+    <T> T use(Optional<String> url, boolean isWriting, boolean isDecrypting, Function<ClusterClient, T> task) {
+        KeyFiles keys = isDecrypting ? keyFiles() : new KeyFiles(Map.of());
         if (url.isPresent()) {
-            Cluster cluster = new Cluster(new HttpEndpoint(url.get(), settings(), timeout()), this);
-            requireCluster(
-                    cluster.send(ApiRequest.get("head").with("sync", true)).text("cluster"));
+            ClusterClient cluster = new ClusterClient(new HttpEndpoint(url.get(), settings(), timeout()), this);
+            catchUp(cluster);
+            keys.fit(cluster);
             return task.apply(cluster);
         }
         Optional<Credential> credential = isWriting ? TokenSource.find(settings()) : Optional.empty();
-        return (isDecrypting ? decryptingConnection() : connection()).use(node -> {
+        // A node takes its keys at the start, so another one first finds their prefixes.
+        List<KeyFiles.Fit> fits = keys.keys().isEmpty() ? List.of() : join(connection(), Optional.empty(), keys::fit);
+        return join(Connection.of(settings(), timeout(), fits), credential, task);
+    }
+
+    private <T> T join(Connection connection, Optional<Credential> credential, Function<ClusterClient, T> task) {
+        return connection.use(node -> {
             try (MemberEndpoint member = MemberEndpoint.of(node, credential)) {
-                return task.apply(new Cluster(member, this));
+                return task.apply(new ClusterClient(member, this));
             }
         });
+    }
+
+    /** As a member that joins: it gets all that is committed, or without a leader what there is. */
+    private void catchUp(ClusterClient cluster) {
+        JsonObject head = cluster.head();
+        requireCluster(head.text("cluster"));
+        try {
+            if (head.has("leader")) {
+                cluster.sync();
+            }
+        } catch (Problem e) {
+            if (e.type() != Problem.Type.NO_QUORUM) {
+                throw e;
+            }
+        }
     }
 
     /** A forwarded port easily leads to another cluster than was meant. */
@@ -136,14 +160,6 @@ final class ConfabCommand {
                     + ", but --cluster, CONFAB_CLUSTER or confab.cluster is "
                     + settings().require("cluster") + "; nothing was done");
         }
-    }
-
-    /** As {@link #connection}, with the user's private keys. A node takes them at its start, so another one first finds their prefixes. */
-    private Connection decryptingConnection() {
-        KeyFiles files = keyFiles();
-        return files.keys().isEmpty()
-                ? connection()
-                : Connection.of(settings(), timeout(), connection().use(confab -> files.fit(confab, timeout())));
     }
 
     KeyFiles keyFiles() {

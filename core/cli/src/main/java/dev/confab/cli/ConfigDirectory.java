@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,10 +103,12 @@ record ConfigDirectory(SortedMap<String, Map<String, String>> values, SortedMap<
             ConfigFormat format = ConfigFormat.of(file);
             Map<String, String> read = ConfigFile.parse(
                     file.toString(), bytes, format, FormatLimits.DEFAULTS, profiles.toArray(String[]::new));
-            Set<String> known = ConfigFile.profiles(file.toString(), bytes, format, FormatLimits.DEFAULTS);
-            if (!known.isEmpty() && Collections.disjoint(known, profiles)) {
-                warn.accept(
-                        file + " has documents for " + String.join(", ", known) + ", and --profile names none of them");
+            List<String> known = ConfigFile.profiles(file.toString(), bytes, format, FormatLimits.DEFAULTS).stream()
+                    .filter(profile -> !profile.equals("default"))
+                    .toList();
+            if (!known.isEmpty() && profiles.isEmpty()) {
+                warn.accept(file + " has documents for " + String.join(", ", known)
+                        + ", and there is no --profile to choose them");
             }
             values.put(namespace, read);
             isEmpty = read.isEmpty();

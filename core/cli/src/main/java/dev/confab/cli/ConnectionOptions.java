@@ -155,37 +155,22 @@ final class ConnectionOptions {
 
     /** All of it, completed by the environment and a file. */
     ConnectionSettings settings(Map<String, String> environment) {
-        Map<String, Object> said = Json.object(
-                "cluster",
-                cluster,
-                "url",
-                url,
-                "url-authority",
-                urlAuthority,
-                "token-command",
-                tokenCommand,
-                "seeds",
-                seeds,
-                "discovery",
-                discovery,
-                "listen",
-                listen,
-                "advertise",
-                advertise,
-                "tls.certificate",
-                tlsCertificate,
-                "tls.key",
-                tlsKey,
-                "tls.authority",
-                tlsAuthority,
-                "tls.voters",
-                tlsVoters,
-                "token-file",
-                tokenFile,
-                "secret-file",
-                secretFile,
-                "insecure",
-                isInsecure ? true : null);
+        Map<String, Object> said = Json.object()
+                .with("cluster", cluster)
+                .with("url", url)
+                .with("url-authority", urlAuthority)
+                .with("token-command", tokenCommand)
+                .with("seeds", seeds)
+                .with("discovery", discovery)
+                .with("listen", listen)
+                .with("advertise", advertise)
+                .with("tls.certificate", tlsCertificate)
+                .with("tls.key", tlsKey)
+                .with("tls.authority", tlsAuthority)
+                .with("tls.voters", tlsVoters)
+                .with("token-file", tokenFile)
+                .with("secret-file", secretFile)
+                .with("insecure", isInsecure ? true : null);
         return ConnectionSettings.of(said, environment, config);
     }
 

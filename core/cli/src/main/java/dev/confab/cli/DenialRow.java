@@ -4,9 +4,9 @@ import dev.confab.Access;
 import dev.confab.access.Denial;
 import dev.confab.access.Permission;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.json.Members;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -80,7 +80,7 @@ record DenialRow(Denial denial, State state, Optional<String> command) {
         return table + (commands.isEmpty() ? "" : "\nTo allow one of them:\n" + commands);
     }
 
-    static List<Map<String, Object>> json(List<DenialRow> rows) {
+    static List<Members> json(List<DenialRow> rows) {
         return rows.stream()
                 .map(row -> Json.object(
                         "principal", row.denial.principal(),

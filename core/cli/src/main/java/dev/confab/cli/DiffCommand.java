@@ -33,14 +33,14 @@ final class DiffCommand extends ClusterCommand {
     private @Nullable String other;
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         if ((from == null) == (other == null)) {
             throw new IllegalArgumentException("a moment to compare with must be given, or --with another namespace");
         }
         if (from != null) {
             cluster.awaitHistory();
         }
-        ApiRequest request = ApiRequest.in("GET", "differences", namespace)
+        ApiRequest request = ApiRequest.inNamespace("GET", "differences", namespace)
                 .withText("with", other)
                 .withText("from", from == null ? null : PastMoment.fixed(from))
                 .withText("to", to == null ? null : PastMoment.fixed(to));

@@ -39,14 +39,14 @@ final class DirectoryExport {
     }
 
     /** Exports the namespaces at or below the path, or all for null. */
-    Report write(Cluster cluster, @Nullable String path) {
+    Report write(ClusterClient cluster, @Nullable String path) {
         requireNoFiles(path);
         cluster.forEachNamespace(path, this::add);
         if (namespaces.isEmpty()) {
             throw new RefusedException("there is no key or rule" + (path == null ? "" : " at or below " + path)
                     + " that you may read; nothing was exported");
         }
-        PendingCommand.temporaryValues(cluster)
+        cluster.temporaryValues()
                 .filter(value -> namespaces.contains(value.text("namespace")))
                 .forEach(value -> program.warn(value.text("id")
                         + " is exported with its temporary value, which ends at " + value.text("due")));
@@ -67,7 +67,7 @@ final class DirectoryExport {
     private void requireNoFiles(@Nullable String path) {
         for (Path file : Files.exists(directory) ? ConfigDirectory.files(directory) : List.<Path>of()) {
             if (NamespaceFiles.namespace(directory.relativize(file))
-                    .filter(PlanCommand.scope(path))
+                    .filter(Planner.scope(path))
                     .isPresent()) {
                 throw new RefusedException(
                         Escapes.line(
@@ -77,7 +77,7 @@ final class DirectoryExport {
         }
     }
 
-    private void add(String namespace, Cluster.Contents contents) {
+    private void add(String namespace, ClusterClient.Contents contents) {
         if (contents.isSealed() && !contents.values().values().stream().allMatch(Secrets.ALL::isSealed)) {
             throw new RefusedException(
                     namespace
@@ -119,7 +119,7 @@ final class DirectoryExport {
         } catch (IllegalArgumentException | ConfigFormatException e) {
             why = Failure.message(e).replace("; nothing was imported", "");
         }
-        throw new RefusedException(Escapes.line("no file can hold " + namespace + ": " + why
+        throw new RefusedException(Escapes.line("cannot export  " + namespace + ": " + why
                 + ". Correct that, or leave it out with --in; nothing was exported"));
     }
 

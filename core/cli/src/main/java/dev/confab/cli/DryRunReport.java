@@ -3,9 +3,10 @@ package dev.confab.cli;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.text.Escapes;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** What a change would do, and what is against it. */
 final class DryRunReport {
@@ -19,13 +20,16 @@ final class DryRunReport {
     }
 
     static Report of(JsonObject dryRun) {
-        return of(dryRun, "", Map.of());
+        return of(dryRun, Optional.empty());
     }
 
-    /** As the other, with more lines if it is accepted, and more members. */
-    static Report of(JsonObject dryRun, String lines, Map<String, ?> members) {
+    /** As the other, with what the command has found itself. The dry run of a rollout also has its plan. */
+    static Report of(JsonObject dryRun, Optional<Problem> ownRefusal) {
+        String lines = dryRun.texts("plan").stream()
+                .map(line -> Escapes.line(line) + "\n")
+                .collect(Collectors.joining());
         List<Diff> differences = Diff.all(dryRun);
-        Optional<Problem> refusal = refusal(dryRun);
+        Optional<Problem> refusal = refusal(dryRun).or(() -> ownRefusal);
         Report report = new Report(
                         refusal.isEmpty() ? ExitCode.DONE : ExitCode.REFUSED,
                         Diff.text(differences) + (refusal.isEmpty() ? lines : ""),
@@ -37,7 +41,7 @@ final class DryRunReport {
                                 Diff.json(differences),
                                 "refusal",
                                 refusal.map(Failure::message)))
-                .with("", members);
+                .with("", dryRun.select("plan"));
         return (refusal.isEmpty() && dryRun.is("mayBeDenied")
                         ? report.with(
                                 "your grants were not checked, so the write may still be denied; confab access whoami lists them\n",

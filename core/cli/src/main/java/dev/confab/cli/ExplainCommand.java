@@ -37,8 +37,8 @@ final class ExplainCommand extends ClusterCommand {
     private List<String> leftOut = List.of();
 
     @Override
-    Report run(Cluster cluster) {
-        ApiRequest request = ApiRequest.in("GET", "origins", namespace);
+    Report run(ClusterClient cluster) {
+        ApiRequest request = ApiRequest.inNamespace("GET", "origins", namespace);
         for (String layer : leftOut) {
             request = request.withText("without", layer);
         }
@@ -52,8 +52,8 @@ final class ExplainCommand extends ClusterCommand {
         Table table = new Table("KEY", "VALUE", "FROM", "OVERRIDES");
         List<Map<String, Object>> values = new ArrayList<>();
         origins.objectsByName("keys").forEach((name, origin) -> {
-            if (origin.has("from") && !origin.has("spelled")) {
-                Map<Boolean, List<JsonObject>> byUse = origin.objects("held").stream()
+            if (origin.has("from") && !origin.has("usedSpelling")) {
+                Map<Boolean, List<JsonObject>> byUse = origin.objects("layers").stream()
                         .collect(Collectors.partitioningBy(held -> isUsed(origin, held)));
                 JsonObject used = byUse.getOrDefault(true, List.of()).get(0);
                 List<String> overridden = byUse.getOrDefault(false, List.of()).stream()
@@ -72,7 +72,7 @@ final class ExplainCommand extends ClusterCommand {
         return Report.done(table.toString(), Json.object("values", values));
     }
 
-    private Report one(Cluster cluster, JsonObject origins, String name) {
+    private Report one(ClusterClient cluster, JsonObject origins, String name) {
         Map<String, JsonObject> keys = origins.objectsByName("keys");
         String folded = KeySpelling.folded(name);
         List<String> spellings = keys.keySet().stream()
@@ -90,14 +90,14 @@ final class ExplainCommand extends ClusterCommand {
         cluster.awaitHistory();
         Table table = new Table("LAYER", "VALUE", "USED", "REVISION", "TIME", "AUTHOR", "REASON");
         List<Map<String, Object>> values = new ArrayList<>();
-        for (JsonObject held : origin.objects("held")) {
+        for (JsonObject held : origin.objects("layers")) {
             Optional<JsonObject> commit = commit(cluster, name, held);
             table.row(
                     held.text("layer"),
                     secrets(origins, held).shown(name, value(name, held)),
                     isUsed(origin, held) ? "yes" : "no",
                     held.number("revision"),
-                    commit.map(HistoryCommand::second).orElse("?"),
+                    commit.map(HistoryCommand::timeInSeconds).orElse("?"),
                     commit.map(past -> past.text("author")).orElse("?"),
                     commit.map(past -> past.text("reason")).orElse(""));
             Map<String, Object> json = json(origins, name, held);
@@ -113,9 +113,9 @@ final class ExplainCommand extends ClusterCommand {
     }
 
     /** Absent if the history no longer has it. */
-    private static Optional<JsonObject> commit(Cluster cluster, String name, JsonObject held) {
+    private static Optional<JsonObject> commit(ClusterClient cluster, String name, JsonObject held) {
         return cluster
-                .send(ApiRequest.in("GET", "history", held.text("layer"))
+                .send(ApiRequest.inNamespace("GET", "history", held.text("layer"))
                         .with("key", name)
                         .with("last", 1))
                 .objects("commits")

@@ -66,13 +66,13 @@ final class ExportCommand extends ClusterCommand {
     }
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         if (directory != null) {
             return new DirectoryExport(program(), directory, Objects.requireNonNullElse(format, ConfigFormat.YAML))
                     .write(cluster, path);
         }
         String name = String.valueOf(namespace);
-        JsonObject found = cluster.find(ApiRequest.in("GET", "namespaces", name))
+        JsonObject found = cluster.find(ApiRequest.inNamespace("GET", "namespaces", name))
                 .orElseThrow(() -> new RefusedException(unknown(name) + "; nothing was exported"));
         Map<String, String> values = found.textsByName("values");
         if (values.isEmpty()) {

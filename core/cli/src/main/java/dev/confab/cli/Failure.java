@@ -16,9 +16,10 @@ import java.util.regex.Pattern;
 /** What a command says of an exception, and the exit code that goes with it. */
 final class Failure {
 
+    private static final String UNREADABLE = "decrypted to check the rule";
+
     /** What the violations of sealed values expect that have an explanation in place of the value. */
-    private static final Set<String> EXPLAINED =
-            Set.of("decrypted to check the rule", "plaintext or a whole sealed text");
+    private static final Set<String> EXPLAINED = Set.of(UNREADABLE, "plaintext or a whole sealed text");
 
     /** A private key as PEM, its Base64 line alone, or PEM in Base64, as Kubernetes prints it. */
     private static final Pattern PRIVATE_KEY = Pattern.compile(
@@ -58,6 +59,13 @@ final class Failure {
             case INVALID_VALUE -> invalid(problem, Failure::withCommands);
             default -> problem.detail();
         };
+    }
+
+    /** Whether a write was refused because a stored value could not be decrypted. */
+    static boolean needsKey(Problem problem) {
+        return problem.type() == Problem.Type.SEALED
+                || violations(problem.members(), "violations").stream()
+                        .anyMatch(violation -> violation.expected().equals(UNREADABLE));
     }
 
     static List<Violation> violations(JsonObject answer, String member) {
@@ -125,7 +133,7 @@ final class Failure {
                         "(start the|use a|reseal on a) node with unseal\\(\\.{3}\\) and that key",
                         "give it with --key-file")
                 .replaceAll("this node (?=lacks|has )", "this command ")
-                .replace("unchecked with force()", "unchecked with --force");
+                .replace("unchecked with force()", "unchecked with confab schema set --force");
     }
 
     /** The rights of a token file are no grants. */

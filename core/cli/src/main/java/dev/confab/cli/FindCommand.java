@@ -32,13 +32,15 @@ final class FindCommand extends ClusterCommand {
     private int unsearched;
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         Table table = new Table("NAMESPACE", "KEY", "VALUE");
         List<String> namespaces = new ArrayList<>();
         List<Map<String, Object>> found = new ArrayList<>();
         cluster.forEachNamespace(path, (namespace, contents) -> {
             Secrets secrets = Secrets.of(contents.isSealed());
-            namespaces.add(namespace);
+            if (!contents.values().isEmpty() || contents.rules().isEmpty()) {
+                namespaces.add(namespace);
+            }
             contents.values().forEach((key, stored) -> {
                 String value = contents.isSealed() ? program().keyFiles().open(namespace, key, stored) : stored;
                 boolean isSealed = secrets.isSealed(value);

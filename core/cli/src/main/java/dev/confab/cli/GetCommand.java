@@ -25,12 +25,12 @@ final class GetCommand extends ClusterCommand {
     private @Nullable String key;
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         String name = namespace;
         if (name == null) {
             return namespaces(cluster);
         }
-        RolloutCommand.open(cluster).stream()
+        cluster.openRollouts().stream()
                 .filter(this::hasCandidate)
                 .forEach(rollout -> program()
                         .complain("some may have another value: " + Escapes.line(rollout.text("summary"))
@@ -44,7 +44,7 @@ final class GetCommand extends ClusterCommand {
                         && (key == null || diff.comparison().keys().contains(key)));
     }
 
-    private static Report namespaces(Cluster cluster) {
+    private static Report namespaces(ClusterClient cluster) {
         Table table = new Table("NAMESPACE", "KEYS");
         List<JsonObject> all = cluster.send(ApiRequest.get("namespaces")).objects("namespaces");
         all.stream()
@@ -59,7 +59,7 @@ final class GetCommand extends ClusterCommand {
                                 .toList()));
     }
 
-    private Report keys(Cluster cluster, String name) {
+    private Report keys(ClusterClient cluster, String name) {
         Table table = new Table("KEY", "VALUE");
         Map<String, String> values = cluster.values(name);
         Secrets secrets = Secrets.of(cluster.sealKey(name).isPresent());
@@ -80,10 +80,10 @@ final class GetCommand extends ClusterCommand {
                         secrets == Secrets.ALL ? true : null));
     }
 
-    private Report value(Cluster cluster, String name, String key) {
+    private Report value(ClusterClient cluster, String name, String key) {
         JsonObject found = Optional.of(key)
                 .filter(given -> !given.isEmpty())
-                .flatMap(given -> cluster.find(ApiRequest.in("GET", "keys", name, given)))
+                .flatMap(given -> cluster.find(ApiRequest.inNamespace("GET", "keys", name, given)))
                 .orElseThrow(() -> new RefusedException(name + " has no key " + key));
         String value =
                 found.is("sealed") ? program().keyFiles().open(name, key, found.text("value")) : found.text("value");

@@ -4,10 +4,10 @@ import dev.confab.access.AccessMode;
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.json.Members;
 import dev.confab.internal.text.Escapes;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -68,7 +68,7 @@ final class GrantTexts {
         return table.toString();
     }
 
-    static List<Map<String, Object>> json(List<Grant> grants) {
+    static List<Members> json(List<Grant> grants) {
         return grants.stream()
                 .map(grant -> Json.object(
                         "principal", grant.principal(), "namespace", grant.namespace(), "right", grant.right()))

@@ -43,12 +43,12 @@ final class HistoryCommand extends ClusterCommand {
     private final Table table = new Table("REVISION", "TIME", "AUTHOR", "REASON", "CHANGE");
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         cluster.awaitHistory();
         String name = namespace;
         JsonObject page = cluster.send((name == null
                         ? ApiRequest.get("history")
-                        : ApiRequest.in("GET", "history", name).withText("key", key))
+                        : ApiRequest.inNamespace("GET", "history", name).withText("key", key))
                 .with("last", last));
         List<Map<String, Object>> commits = page.objects("commits").stream()
                 .map(commit -> name == null ? entry(commit) : commit(name, commit, Secrets.of(page.is("sealed"))))
@@ -57,7 +57,7 @@ final class HistoryCommand extends ClusterCommand {
     }
 
     /** The time of a commit in whole seconds. */
-    static String second(JsonObject commit) {
+    static String timeInSeconds(JsonObject commit) {
         return Instant.parse(commit.text("time"))
                 .truncatedTo(ChronoUnit.SECONDS)
                 .toString();
@@ -67,7 +67,7 @@ final class HistoryCommand extends ClusterCommand {
         List<String> sentences = new ArrayList<>();
         List<Map<String, Object>> changes = new ArrayList<>();
         for (JsonObject change : commit.objects("changes")) {
-            KeyStep step = KeyStep.of(change).opened(name, secrets, program());
+            ValueChange step = ValueChange.of(change).opened(name, secrets, program());
             sentences.add(secrets.sentence(step.key(), step.before(), step.after()));
             changes.add(secrets.change(step.key(), step.before(), step.after()));
         }
@@ -86,7 +86,7 @@ final class HistoryCommand extends ClusterCommand {
         List<String> sentences = new ArrayList<>();
         List<Map<String, Object>> changes = new ArrayList<>();
         for (JsonObject change : entry.objects("changes")) {
-            KeyStep step = KeyStep.of(change);
+            ValueChange step = ValueChange.of(change);
             sentences.add(sentence(change.text("what"), change.text("namespace"), step));
             Map<String, Object> json = change.select("what", "namespace");
             json.putAll(
@@ -102,7 +102,7 @@ final class HistoryCommand extends ClusterCommand {
     }
 
     /** The key of a grant is a principal, so its name says nothing about secrets. */
-    private static String sentence(String what, String name, KeyStep change) {
+    private static String sentence(String what, String name, ValueChange change) {
         return switch (what) {
             case GRANT -> "grant on " + name + " for " + change.key() + step(change, "none");
             case "access-mode" -> "access mode" + step(change, AccessMode.OFF.name());
@@ -115,13 +115,13 @@ final class HistoryCommand extends ClusterCommand {
         };
     }
 
-    private static boolean hasOnlyPlaceholders(KeyStep change) {
+    private static boolean hasOnlyPlaceholders(ValueChange change) {
         List<String> texts =
                 Stream.concat(change.before().stream(), change.after().stream()).toList();
         return !texts.isEmpty() && texts.stream().allMatch(PLACEHOLDER.asMatchPredicate());
     }
 
-    private static String step(KeyStep change, String absent) {
+    private static String step(ValueChange change, String absent) {
         return ": " + change.before().orElse(absent) + " -> " + change.after().orElse(absent);
     }
 
@@ -130,7 +130,7 @@ final class HistoryCommand extends ClusterCommand {
         int shown = Math.min(sentences.size(), KEYS_SHOWN);
         table.row(
                 commit.number("revision"),
-                second(commit),
+                timeInSeconds(commit),
                 commit.text("author"),
                 commit.text("reason") + note,
                 shown == 0 ? "" : sentences.get(0));

@@ -31,16 +31,11 @@ final class HttpApiSettings {
 
     /** What the command line says, for {@link ConnectionSettings#with}. */
     Map<String, Object> said() {
-        return Json.object(
-                PREFIX + "listen",
-                address,
-                PREFIX + "certificate",
-                certificate,
-                PREFIX + "key",
-                key,
-                PREFIX + "insecure",
-                isInsecure ? true : null,
-                PREFIX + "tokens",
-                tokens.isEmpty() ? null : String.join(",", tokens));
+        return Json.object()
+                .with(PREFIX + "listen", address)
+                .with(PREFIX + "certificate", certificate)
+                .with(PREFIX + "key", key)
+                .with(PREFIX + "insecure", isInsecure ? true : null)
+                .with(PREFIX + "tokens", tokens.isEmpty() ? null : String.join(",", tokens));
     }
 }

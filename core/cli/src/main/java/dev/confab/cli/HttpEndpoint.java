@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.access.Credential;
+import dev.confab.internal.api.ApiLimits;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.text.Escapes;
@@ -33,10 +34,8 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** A node that serves the HTTP API. Each request asks for at least what the one before saw, since a load balancer may choose another node. */
+/** A node that serves the HTTP API. It sends the last position that it saw as {@code atLeast}, since a load balancer may choose another node. */
 final class HttpEndpoint implements Endpoint {
-    /** The longest timeout that the API takes. */
-    private static final Duration TIMEOUT_MAX = Duration.ofMinutes(1);
 
     /** How much longer than its timeout an answer may take: the longest wait of a command, and the way back. */
     private static final Duration MARGIN = Duration.ofSeconds(30);
@@ -51,7 +50,7 @@ final class HttpEndpoint implements Endpoint {
     /** @throws IllegalArgumentException if the settings are not enough, or the token would cross a network in the clear */
     HttpEndpoint(String url, ConnectionSettings settings, Duration timeout) {
         this.url = checked(url, settings);
-        this.timeout = timeout.compareTo(TIMEOUT_MAX) > 0 ? TIMEOUT_MAX : timeout;
+        this.timeout = timeout.compareTo(ApiLimits.TIMEOUT_MAX) > 0 ? ApiLimits.TIMEOUT_MAX : timeout;
         this.settings = settings;
         this.credential = TokenSource.require(settings);
         HttpClient.Builder builder =
@@ -139,10 +138,13 @@ final class HttpEndpoint implements Endpoint {
                 + answer.headers()
                         .firstValue("Location")
                         .map(to -> " and points to " + Escapes.line(to))
-                        .orElse("") + ", and not as the HTTP API does";
+                        .orElse("") + ", which is not an answer of Confab's HTTP API";
         return answer.statusCode() >= 500
                 ? lost(request, said)
-                : new RefusedException(said + "; check the address, and the proxy if there is one");
+                : new RefusedException(said
+                        + (answer.statusCode() == 413
+                                ? "; let the proxy take larger bodies"
+                                : "; check the address, and the proxy if there is one"));
     }
 
     private static Problem lost(ApiRequest request, String what) {

@@ -50,15 +50,16 @@ final class ImportCommand extends WriteCommand {
     private SealedOption sealed = new SealedOption();
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         sealed.check(cluster, namespace);
         Map<String, String> values = read();
         SealedOption.warnOfSealedTexts(program(), cluster, namespace, values);
         warnOfTemporaryValues(cluster, values);
+        ClusterClient.Outgoing outgoing = cluster.sealIfNeeded(namespace, values, isReplacing);
         ApiRequest write = request(isReplacing ? "PUT" : "PATCH", "namespaces", namespace)
-                .withBody("values", cluster.toSend(namespace, values));
+                .withBody("values", outgoing.checked(isDryRun));
         if (isDryRun) {
-            return DryRunReport.of(cluster.dryRun(write));
+            return DryRunReport.of(cluster.dryRun(write), outgoing.refusal());
         }
         if (!isReplacing) {
             approval.limitToNamedKeys();
@@ -83,8 +84,8 @@ final class ImportCommand extends WriteCommand {
     }
 
     /** No difference shows it if the file has the temporary value itself, as an export does. */
-    private void warnOfTemporaryValues(Cluster cluster, Map<String, String> values) {
-        PendingCommand.temporaryValues(cluster)
+    private void warnOfTemporaryValues(ClusterClient cluster, Map<String, String> values) {
+        cluster.temporaryValues()
                 .filter(value -> value.text("namespace").equals(namespace) && values.containsKey(value.text("key")))
                 .forEach(value -> program()
                         .warn(value.text("key")

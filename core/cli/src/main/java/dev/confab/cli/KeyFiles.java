@@ -1,20 +1,18 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
-import dev.confab.ConfigMap;
-import dev.confab.history.HistoryPage;
-import dev.confab.history.HistoryRange;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.sealing.PublicSealKey;
 import dev.confab.sealing.SealKey;
 import dev.confab.sealing.SealedException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** The private keys that the user gave. Each file is read once, so it may be a pipe. Immutable. */
@@ -51,44 +49,55 @@ record KeyFiles(Map<Path, SealKey> keys) {
     /**
      * Finds the prefixes that are or were sealed to each key.
      *
-     * @param confab a node without keys, which reads the stored texts
      * @throws IllegalArgumentException if a key fits no prefix
      */
-    List<Fit> fit(Confab confab, Duration timeout) {
+    List<Fit> fit(ClusterClient cluster) {
         List<Fit> fits = new ArrayList<>();
         keys.forEach((file, key) -> {
-            List<String> prefixes = prefixes(confab, key, map -> isUsed(key, map.toMap().values().stream()));
+            List<String> prefixes =
+                    prefixes(cluster, key, (namespace, values) -> isUsed(key, values.values().stream()));
             if (prefixes.isEmpty()) {
-                confab.awaitHistory(timeout);
-                prefixes = prefixes(confab, key, map -> isInHistory(key, map));
+                cluster.awaitHistory();
+                prefixes = prefixes(cluster, key, (namespace, values) -> isInHistory(cluster, key, namespace));
             }
             if (prefixes.isEmpty()) {
-                throw misfit(confab, file, key);
+                throw misfit(cluster, file, key);
             }
             prefixes.forEach(prefix -> fits.add(new Fit(prefix, key)));
         });
         return fits;
     }
 
-    private static List<String> prefixes(Confab confab, SealKey key, Predicate<ConfigMap> usesKey) {
-        return confab.sealedPrefixes().entrySet().stream()
-                .filter(seal -> seal.getValue().equals(key.publicKey())
-                        || SealingCommand.maps(confab, seal.getKey()).anyMatch(usesKey))
-                .map(Map.Entry::getKey)
-                .toList();
+    private static List<String> prefixes(
+            ClusterClient cluster, SealKey key, BiPredicate<String, Map<String, String>> usesKey) {
+        Set<String> prefixes = new TreeSet<>();
+        cluster.seals().forEach((prefix, sealedTo) -> {
+            if (sealedTo.equals(key.publicKey())) {
+                prefixes.add(prefix);
+            } else {
+                cluster.forEachNamespace(prefix, (namespace, contents) -> {
+                    if (!prefixes.contains(prefix) && usesKey.test(namespace, contents.values())) {
+                        prefixes.add(prefix);
+                    }
+                });
+            }
+        });
+        return List.copyOf(prefixes);
     }
 
-    private static boolean isInHistory(SealKey key, ConfigMap map) {
-        Optional<HistoryRange> range = Optional.of(HistoryRange.last(PAGE_COMMITS));
-        while (range.isPresent()) {
-            HistoryPage page = map.history(range.get());
-            Stream<String> values = page.commits().stream()
-                    .flatMap(commit -> commit.changes().stream())
-                    .flatMap(change -> change.oldValue().stream());
-            if (isUsed(key, values)) {
+    private static boolean isInHistory(ClusterClient cluster, SealKey key, String namespace) {
+        for (Optional<String> upTo = Optional.of(""); upTo.isPresent(); ) {
+            JsonObject page = cluster.send(ApiRequest.inNamespace("GET", "history", namespace)
+                    .with("last", PAGE_COMMITS)
+                    .with("upTo", upTo.get()));
+            if (isUsed(
+                    key,
+                    page.objects("commits").stream()
+                            .flatMap(commit -> commit.objects("changes").stream())
+                            .flatMap(change -> change.findText("before").stream()))) {
                 return true;
             }
-            range = page.next();
+            upTo = page.findText("next");
         }
         return false;
     }
@@ -97,9 +106,9 @@ record KeyFiles(Map<Path, SealKey> keys) {
         return values.flatMap(value -> PublicSealKey.idOf(value).stream()).anyMatch(key.id()::equals);
     }
 
-    private static IllegalArgumentException misfit(Confab confab, Path file, SealKey key) {
-        String why = confab.sealedPrefixes().isEmpty()
-                ? "the cluster has none"
+    private static IllegalArgumentException misfit(ClusterClient cluster, Path file, SealKey key) {
+        String why = cluster.seals().isEmpty()
+                ? "the cluster has none that you may read"
                 : "no prefix, present value or earlier value has its id (confab sealing lists the ids)";
         return new IllegalArgumentException("the key " + key.id() + " in " + file + " fits no sealed prefix: " + why
                 + "; take it out of --key-file, CONFAB_KEY_FILE or confab.key-file; nothing was done");

@@ -34,7 +34,7 @@ final class LabelCommand extends WriteCommand {
     }
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         if (label == null) {
             return list(cluster);
         }
@@ -50,11 +50,11 @@ final class LabelCommand extends WriteCommand {
                         List.of(namespace)));
     }
 
-    private Report list(Cluster cluster) {
+    private Report list(ClusterClient cluster) {
         if (isRemoving || isMoving || revision != null) {
             throw new IllegalArgumentException("--remove, --move and --revision need the name of a label");
         }
-        JsonObject answer = cluster.send(ApiRequest.in("GET", "labels", namespace));
+        JsonObject answer = cluster.send(ApiRequest.inNamespace("GET", "labels", namespace));
         Table table = new Table("LABEL", "REVISION");
         answer.textsByName("labels").forEach(table::row);
         return Report.done(table.toString(), answer.select("namespace", "labels"));

@@ -24,7 +24,7 @@ abstract class MemberCommand extends ClusterCommand {
     }
 
     @Override
-    final Report run(Cluster cluster) {
+    final Report run(ClusterClient cluster) {
         MemberEndpoint member = cluster.member().orElseThrow();
         if (needsHistory()) {
             cluster.awaitHistory();

@@ -97,18 +97,18 @@ final class NodeCommand extends ProgramCommand {
     }
 
     private Map<String, Object> said() {
-        return Json.object(
-                "node", node,
-                "data-directory", dataDirectory,
-                "founders", founders,
-                "voters", voters,
-                "single", isSingle ? true : null,
-                "backups", backups,
-                "close-within", closeWithin,
-                "status-page", statusPage,
-                "tokens.issuer", tokensIssuer,
-                "tokens.audience", tokensAudience,
-                "tokens.keys", tokensKeys);
+        return Json.object()
+                .with("node", node)
+                .with("data-directory", dataDirectory)
+                .with("founders", founders)
+                .with("voters", voters)
+                .with("single", isSingle ? true : null)
+                .with("backups", backups)
+                .with("close-within", closeWithin)
+                .with("status-page", statusPage)
+                .with("tokens.issuer", tokensIssuer)
+                .with("tokens.audience", tokensAudience)
+                .with("tokens.keys", tokensKeys);
     }
 
     /** Returns if the node has failed for good. No application is there to show its problems, so they are logged; they have no listener, so it polls. */

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -16,10 +15,10 @@ import picocli.CommandLine.Command;
 final class PendingCommand extends ClusterCommand {
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         Table table = new Table("ID", "DUE", "AUTHOR", "REASON", "CHANGE");
         List<Map<String, Object>> rows = new ArrayList<>();
-        for (JsonObject pending : all(cluster)) {
+        for (JsonObject pending : cluster.pending()) {
             Secrets secrets = Secrets.of(pending.is("sealed"));
             table.row(
                     pending.text("id"),
@@ -34,19 +33,10 @@ final class PendingCommand extends ClusterCommand {
         return Report.done(table.toString(), Json.object("pending", rows));
     }
 
-    static List<JsonObject> all(Cluster cluster) {
-        return cluster.send(ApiRequest.get("pending")).objects("pending");
-    }
-
-    /** The temporary values, each with its {@code namespace} and {@code key}. */
-    static Stream<JsonObject> temporaryValues(Cluster cluster) {
-        return all(cluster).stream().filter(pending -> pending.has("key"));
-    }
-
     private static List<String> changes(JsonObject pending, BinaryOperator<String> mask) {
         return pending.has("changes")
                 ? pending.texts("changes")
-                : List.of(pending.findText("beneath")
+                : List.of(pending.findText("restores")
                         .map(value -> "back to " + mask.apply(pending.text("key"), value))
                         .orElse("remove"));
     }

@@ -8,19 +8,24 @@ import dev.confab.internal.json.JsonObject;
 import dev.confab.model.Token;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What {@code plan} found and {@code apply} writes. It has only what changes, and no value that is not in the files. Immutable.
  *
  * @param position none of the namespaces may have changed since
  * @param namespaces as the operation takes them: {@code values} and {@code rules} of each, null for what is removed
+ * @param rollouts the ids of all that there were, open or ended
  */
-record PlanFile(String position, Map<String, JsonObject> namespaces) {
+record PlanFile(String position, Map<String, JsonObject> namespaces, List<String> rollouts) {
     private static final int FORMAT = 1;
     private static final int BYTES_MAX = 256 << 20;
 
@@ -34,8 +39,11 @@ record PlanFile(String position, Map<String, JsonObject> namespaces) {
                 throw new IllegalArgumentException(
                         "it is of format " + json.number("confabPlan") + ", and this release reads " + FORMAT);
             }
-            json.object("namespaces");
-            return new PlanFile(Token.parse(json.text("position")).toString(), json.objectsByName("namespaces"));
+
+            return new PlanFile(
+                    Token.parse(json.text("position")).toString(),
+                    json.requireObject("namespaces").objectsByName("namespaces"),
+                    json.texts("rollouts"));
         } catch (IOException | IllegalArgumentException e) {
             throw new RefusedException(file + " must be what confab plan --out wrote, but is not: "
                     + (e instanceof IOException ? e : e.getMessage()));
@@ -45,7 +53,15 @@ record PlanFile(String position, Map<String, JsonObject> namespaces) {
     void write(Path file) {
         ConfigFile.replace(
                 file,
-                (Json.write(Json.object("confabPlan", FORMAT, "position", position, "namespaces", namespaces)) + "\n")
+                (Json.line(Json.object(
+                                "confabPlan",
+                                FORMAT,
+                                "position",
+                                position,
+                                "namespaces",
+                                namespaces,
+                                "rollouts",
+                                rollouts)))
                         .getBytes(UTF_8));
     }
 
@@ -62,8 +78,26 @@ record PlanFile(String position, Map<String, JsonObject> namespaces) {
                 .toList();
     }
 
-    boolean changes(String namespace, String key) {
-        return namespaces.containsKey(namespace)
-                && namespaces.get(namespace).textsOrNulls("values").containsKey(key);
+    /** The new values of a namespace, with null for a key that is removed. */
+    Map<String, @Nullable String> values(String namespace) {
+        return namespaces.containsKey(namespace) ? namespaces.get(namespace).textsOrNulls("values") : Map.of();
+    }
+
+    /** Deletes the file if it is a plan, so that a script cannot go on with it after a later plan was refused. */
+    static void deleteEarlier(Path file) {
+        byte[] beginning = "{\"confabPlan\":".getBytes(UTF_8);
+        try {
+            boolean isPlan;
+            try (InputStream in = Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                    ? Files.newInputStream(file)
+                    : InputStream.nullInputStream()) {
+                isPlan = Arrays.equals(in.readNBytes(beginning.length), beginning);
+            }
+            if (isPlan) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("--out must be writable, was " + file + " (" + e + ")", e);
+        }
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
  */
 record Preview(String position, long revision, List<Diff> differences, RolloutNotices rollouts) {
     /** Makes a dry run, and throws what the write would fail with. */
-    static Preview of(Cluster cluster, ApiRequest write) {
+    static Preview of(ClusterClient cluster, ApiRequest write) {
         JsonObject dryRun = cluster.dryRun(write);
         DryRunReport.refusal(dryRun).ifPresent(refusal -> {
             throw refusal;
@@ -20,7 +20,7 @@ record Preview(String position, long revision, List<Diff> differences, RolloutNo
                 dryRun.text("position"), dryRun.number("revision"), differences, RolloutNotices.ofDryRun(dryRun));
     }
 
-    /** Names what it is compared with after the namespace, since it is going to be written. */
+    /** Removes "(dry run)" from its title, since it is going to be written. */
     static Diff titled(Diff diff) {
         return diff.titled(diff.comparison().from(), diff.comparison().to().replaceFirst(" \\(dry run\\)$", ""));
     }

@@ -62,7 +62,7 @@ final class PutCommand extends WriteCommand {
     private SealedOption sealed = new SealedOption();
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         if (effectiveAt != null && wait.isGiven()) {
             throw new IllegalArgumentException(
                     "--wait cannot wait for a value that takes effect later; leave out --wait or --at");
@@ -79,7 +79,9 @@ final class PutCommand extends WriteCommand {
                                         "key",
                                         key,
                                         "value",
-                                        cluster.toSend(namespace, values).get(key),
+                                        cluster.sealIfNeeded(namespace, values, false)
+                                                .checked(false)
+                                                .get(key),
                                         "expiresAfter",
                                         expiresAfter)),
                         "conditions",
@@ -92,7 +94,7 @@ final class PutCommand extends WriteCommand {
                 : schedule(cluster, write);
     }
 
-    private Report schedule(Cluster cluster, ApiRequest write) {
+    private Report schedule(ClusterClient cluster, ApiRequest write) {
         List<String> aborted = RolloutNotices.ofDryRun(cluster.dryRun(write)).abortedIds();
         Report scheduled = cluster.write(write, List.of(namespace)).report();
         return aborted.isEmpty() || scheduled.exitCode() != ExitCode.DONE
@@ -103,7 +105,7 @@ final class PutCommand extends WriteCommand {
                         Json.object("abortedRolloutsWhenDue", aborted));
     }
 
-    private String text(Cluster cluster) {
+    private String text(ClusterClient cluster) {
         if (value != null && file == null) {
             return value;
         }
@@ -127,7 +129,7 @@ final class PutCommand extends WriteCommand {
     }
 
     /** Each cluster has its own limits. */
-    private void requireSize(Cluster cluster, int size) {
+    private void requireSize(ClusterClient cluster, int size) {
         long max = cluster.head().number("valueBytesMax");
         if (size > max) {
             throw new RefusedException(Limit.VALUE_BYTES + " allows at most " + max + ", and the value of " + key

@@ -21,7 +21,7 @@ final class RemoveCommand extends WriteCommand {
     private Approval approval = new Approval();
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         approval.limitToNamedKeys();
         ApiRequest write = request("POST", "transactions")
                 .withBody(

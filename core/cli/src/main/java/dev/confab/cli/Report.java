@@ -35,20 +35,25 @@ record Report(int exitCode, String text, String complaint, Map<String, ?> json) 
 
     /** What became of a write. */
     static Report of(Outcome outcome) {
-        long revision = outcome.revision();
-        if (outcome instanceof Outcome.Committed) {
-            return done("committed as revision " + revision + "\n", json("committed", revision));
-        } else if (outcome instanceof Outcome.Unchanged) {
-            return done("unchanged: it is so already\n", json("unchanged", revision));
-        }
-        return new Report(
-                ExitCode.REFUSED,
-                "",
-                "conflict: it was changed meanwhile, nothing was written; look again, then decide\n",
-                json("conflict", revision));
+        return of(
+                outcome instanceof Outcome.Committed
+                        ? "committed"
+                        : outcome instanceof Outcome.Unchanged ? "unchanged" : "conflict",
+                outcome.revision());
     }
 
-    private static Map<String, Object> json(String outcome, long revision) {
-        return Json.object("outcome", outcome, "revision", revision);
+    /** As the other, by the word that JSON has for the outcome. */
+    static Report of(String outcome, long revision) {
+        Map<String, Object> json = Json.object("outcome", outcome, "revision", revision);
+        return switch (outcome) {
+            case "committed" -> done("committed as revision " + revision + "\n", json);
+            case "unchanged" -> done("unchanged: it is so already\n", json);
+            default ->
+                new Report(
+                        ExitCode.REFUSED,
+                        "",
+                        "conflict: it was changed meanwhile, nothing was written; look again, then decide\n",
+                        json);
+        };
     }
 }

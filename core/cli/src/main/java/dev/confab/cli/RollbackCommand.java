@@ -30,11 +30,11 @@ final class RollbackCommand extends WriteCommand {
     private Approval approval = new Approval();
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         cluster.awaitHistory();
         String fixed = PastMoment.fixed(moment);
         // A label is looked up now, since it may be moved while the question waits.
-        String to = cluster.send(ApiRequest.in("GET", "labels", namespace))
+        String to = cluster.send(ApiRequest.inNamespace("GET", "labels", namespace))
                 .textsByName("labels")
                 .getOrDefault(fixed, fixed);
         ApiRequest write = request("POST", "rollbacks", namespace)

@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 final class RolloutCommand extends ClusterCommand {
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         Table table = new Table("ID", "NAMESPACES", "PROGRESS", "AUDIENCE", "AUTHOR", "REASON", "NOTE");
         List<JsonObject> all = cluster.send(ApiRequest.get("rollouts")).objects("rollouts");
         all.forEach(each -> table.row(
@@ -38,10 +38,6 @@ final class RolloutCommand extends ClusterCommand {
         return Report.done(
                 table.toString(),
                 Json.object("rollouts", all.stream().map(RolloutCommand::json).toList()));
-    }
-
-    static List<JsonObject> open(Cluster cluster) {
-        return cluster.send(ApiRequest.get("rollouts").with("open", true)).objects("rollouts");
     }
 
     static RolloutPhase phase(JsonObject rollout) {

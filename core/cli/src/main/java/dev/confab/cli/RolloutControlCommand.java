@@ -14,13 +14,13 @@ abstract class RolloutControlCommand extends WriteCommand {
 
     /** The name of the command is that of the action. */
     @Override
-    final Report run(Cluster cluster) {
+    final Report run(ClusterClient cluster) {
         ApiRequest status = ApiRequest.get("rollouts", id);
         long step = wait.isGiven() ? requestedStep(cluster.send(status).number("step")) : 0;
         JsonObject answer =
                 cluster.send(writeOptions.addTo(ApiRequest.of("POST", "rollouts", id, "actions", spec().name())));
         JsonObject rollout = cluster.send(status);
-        Written written = Written.of(rollout.texts("namespaces"), answer);
+        Written written = new Written(rollout.texts("namespaces"), answer);
         Report report = step > 0 && RolloutCommand.phase(rollout) != RolloutPhase.PROMOTED
                 ? wait.reportStep(cluster, program(), written.report(), new WaitOption.AwaitedStep(id, step))
                 : report(cluster, written);

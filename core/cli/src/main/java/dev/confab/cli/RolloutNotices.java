@@ -18,11 +18,11 @@ import java.util.stream.Stream;
  */
 record RolloutNotices(String verb, List<JsonObject> aborted, List<JsonObject> open) {
     /** For a command that aborts none. */
-    static RolloutNotices of(Cluster cluster, Collection<String> namespaces) {
+    static RolloutNotices of(ClusterClient cluster, Collection<String> namespaces) {
         return new RolloutNotices(
                 "",
                 List.of(),
-                RolloutCommand.open(cluster).stream()
+                cluster.openRollouts().stream()
                         .filter(rollout -> !Collections.disjoint(rollout.texts("namespaces"), namespaces))
                         .toList());
     }

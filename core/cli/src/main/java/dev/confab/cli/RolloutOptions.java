@@ -1,6 +1,5 @@
 package dev.confab.cli;
 
-import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import dev.confab.rollout.Audience;
 import java.time.Duration;
@@ -54,21 +53,6 @@ final class RolloutOptions {
                 isForRequests,
                 "labels",
                 audience.labels());
-    }
-
-    /** Scripts take standard output for the id, so the plan goes to standard error; with JSON only its warnings do. */
-    static Report start(WriteCommand command, Cluster cluster, ApiRequest start) {
-        ConfabCommand program = command.program();
-        JsonObject answer = cluster.send(start);
-        String id = answer.text("id");
-        answer.texts("plan").stream()
-                .filter(line -> !program.isJson() || line.startsWith("warning: "))
-                .forEach(line -> program.complain(Escapes.line(line)));
-        return command.wait.reportStep(
-                cluster,
-                program,
-                Report.done(id + "\n", answer.select("id", "plan")),
-                new WaitOption.AwaitedStep(id, 1));
     }
 
     /** The error has {@code shown} in place of the text, which may be a secret. */

@@ -18,7 +18,7 @@ final class RolloutShowCommand extends ClusterCommand {
     private String id = "";
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         JsonObject evidence = cluster.send(ApiRequest.get("rollouts", id, "evidence"));
         JsonObject rollout = cluster.send(ApiRequest.get("rollouts", id));
         Table table = new Table("NODE", "HAS IT", "STATE");

@@ -1,11 +1,8 @@
 package dev.confab.cli;
 
-import dev.confab.internal.json.JsonObject;
-import dev.confab.internal.text.Escapes;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,7 +47,7 @@ final class RolloutStartCommand extends WriteCommand {
     private SealedOption sealed = new SealedOption();
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         if (values.isEmpty() && removed.isEmpty()) {
             throw new IllegalArgumentException("a rollout must have keys: give KEY=VALUE or --remove KEY");
         }
@@ -63,19 +60,12 @@ final class RolloutStartCommand extends WriteCommand {
             changes.put(pair.getKey(), pair.getValue());
         }
         removed.forEach(key -> changes.put(key, null));
+        ClusterClient.Outgoing outgoing = cluster.sealIfNeeded(namespace, changes, false);
         ApiRequest start = options.addTo(
-                request("POST", "rollouts"),
-                Map.of(namespace, Map.of("values", cluster.toSend(namespace, changes))),
-                steps);
+                request("POST", "rollouts"), Map.of(namespace, Map.of("values", outgoing.checked(isPreview))), steps);
         if (!isPreview) {
-            return RolloutOptions.start(this, cluster, start).with(RolloutNotices.of(cluster, List.of(namespace)));
+            return startRollout(cluster, start).with(RolloutNotices.of(cluster, List.of(namespace)));
         }
-        JsonObject preview = cluster.dryRun(start);
-        return DryRunReport.of(
-                preview,
-                preview.texts("plan").stream()
-                        .map(line -> Escapes.line(line) + "\n")
-                        .collect(Collectors.joining()),
-                preview.select("plan"));
+        return DryRunReport.of(cluster.dryRun(start), outgoing.refusal());
     }
 }

@@ -48,15 +48,14 @@ abstract class SchemaChangeCommand extends WriteCommand {
         private boolean isForced;
 
         @Override
-        Report run(Cluster cluster) {
+        Report run(ClusterClient cluster) {
             String name = TextInput.name(file);
             List<Rule> rules = SchemaFile.read(
                     name, TextInput.bytes(file, program().console().in()));
             if (rules.isEmpty()) {
                 throw new RefusedException(name + " has no rule; nothing was written");
             }
-            Map<String, String> stored = cluster.send(ApiRequest.in("GET", "schemas", super.namespace))
-                    .textsByName("rules");
+            Map<String, String> stored = cluster.rules(super.namespace);
             return change(
                     cluster,
                     request(isReplacing ? "PUT" : "PATCH", "schemas", super.namespace)
@@ -75,14 +74,14 @@ abstract class SchemaChangeCommand extends WriteCommand {
         private List<String> targets = List.of();
 
         @Override
-        Report run(Cluster cluster) {
+        Report run(ClusterClient cluster) {
             Map<String, @Nullable String> removals = new TreeMap<>();
             targets.forEach(target -> removals.put(target, null));
             return change(cluster, request("PATCH", "schemas", super.namespace).withBody("rules", removals));
         }
     }
 
-    final Report change(Cluster cluster, ApiRequest write) {
+    final Report change(ClusterClient cluster, ApiRequest write) {
         if (isDryRun) {
             JsonObject dryRun = cluster.dryRun(write);
             return withBreaches(DryRunReport.of(dryRun), dryRun);

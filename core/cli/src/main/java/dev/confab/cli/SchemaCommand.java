@@ -28,11 +28,11 @@ final class SchemaCommand extends ClusterCommand {
     private boolean isWithSecrets;
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         if (namespace == null) {
             throw new IllegalArgumentException("a NAMESPACE must be given; see confab schema --help");
         }
-        JsonObject schema = cluster.send(ApiRequest.in("GET", "schemas", namespace));
+        JsonObject schema = cluster.send(ApiRequest.inNamespace("GET", "schemas", namespace));
         List<Rule> rules = schema.object("rules").members().keySet().stream()
                 .map(target -> Rule.parse(target, schema.object("rules").text(target)))
                 .toList();

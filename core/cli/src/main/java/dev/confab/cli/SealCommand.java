@@ -82,7 +82,7 @@ final class SealCommand extends ProgramCommand {
         return report.exitCode();
     }
 
-    private PublicSealKey presentKey(Cluster cluster) {
+    private PublicSealKey presentKey(ClusterClient cluster) {
         if (cluster.isUnknown(namespace)) {
             program().warn(ClusterCommand.unknown(namespace));
         }

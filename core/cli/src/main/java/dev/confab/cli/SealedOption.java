@@ -1,9 +1,11 @@
 package dev.confab.cli;
 
+import dev.confab.internal.text.Escapes;
 import dev.confab.sealing.PublicSealKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The option {@code --sealed}, and the warning for sealed texts that would be stored where nobody decrypts them. */
@@ -17,14 +19,14 @@ final class SealedOption {
      *
      * @throws RefusedException if the option is given and the namespace is under no sealed prefix
      */
-    void check(Cluster cluster, String namespace) {
+    void check(ClusterClient cluster, String namespace) {
         if (isRequired && cluster.sealKey(namespace).isEmpty()) {
             throw new RefusedException("nothing was written: " + SealingCommand.notSealed(namespace));
         }
     }
 
     static void warnOfSealedTexts(
-            ConfabCommand program, Cluster cluster, String namespace, Map<String, String> values) {
+            ConfabCommand program, ClusterClient cluster, String namespace, Map<String, String> values) {
         List<String> keys = values.entrySet().stream()
                 .filter(entry -> PublicSealKey.idOf(entry.getValue()).isPresent())
                 .map(Map.Entry::getKey)
@@ -49,6 +51,23 @@ final class SealedOption {
         if (!others.isEmpty()) {
             program.warn("the sealed text of " + keys.get(0) + " is a copy from " + others.get(0)
                     + ", and opens only in the namespace that it was made for; write its plaintext instead");
+        }
+    }
+
+    /** For values that come from a repository. Throws a {@link RefusedException} if one is plaintext for a sealed namespace. */
+    static void refusePlaintext(
+            ClusterClient cluster, String namespace, Map<String, ? extends @Nullable String> values) {
+        List<String> plain = new ArrayList<>();
+        values.forEach((key, value) -> {
+            if (value != null && !Secrets.ALL.isSealed(value)) {
+                plain.add(key);
+            }
+        });
+        if (!plain.isEmpty() && cluster.sealKey(namespace).isPresent()) {
+            throw new RefusedException(Escapes.line(namespace + " is sealed, but its file has plaintext for "
+                    + plain.get(0) + (plain.size() > 1 ? " and " + (plain.size() - 1) + " more" : "")
+                    + "; encrypt it with: confab seal " + namespace
+                    + " --values FILE. If it was pushed, change the secret"));
         }
     }
 }

@@ -47,7 +47,7 @@ final class SealingCommand extends ClusterCommand {
     }
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         Table table = new Table("PREFIX", "KEY", "SEALED", "PLAINTEXT", "ON OLD KEYS");
         List<Map<String, Object>> prefixes = new ArrayList<>();
         StringBuilder advice = new StringBuilder();

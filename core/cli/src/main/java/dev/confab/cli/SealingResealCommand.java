@@ -5,12 +5,12 @@ import dev.confab.Confab;
 import dev.confab.ResealResult;
 import dev.confab.Sealing;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.json.Members;
 import dev.confab.internal.text.Escapes;
 import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.NoQuorumException;
 import dev.confab.sealing.PublicSealKey;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -79,7 +79,7 @@ final class SealingResealCommand extends AdminCommand {
                         "oldKeysNeeded", result.oldKeysNeeded()));
     }
 
-    private static List<Map<String, Object>> json(List<ResealResult.Value> values) {
+    private static List<Members> json(List<ResealResult.Value> values) {
         return values.stream()
                 .map(value -> Json.object(
                         "namespace", value.namespace(),

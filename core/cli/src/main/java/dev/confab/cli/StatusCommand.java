@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.ApiLimits;
 import dev.confab.internal.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -11,8 +12,6 @@ import picocli.CommandLine.Option;
                 "Shows who leads, who votes, how far each node is, and what is wrong. Ends with 3 if nobody leads.",
         footer = {"", "Example:", "  confab status --check"})
 final class StatusCommand extends ClusterCommand {
-
-    private static final Duration WAIT_MAX = Duration.ofMinutes(1);
 
     @Option(
             names = "--wait",
@@ -30,9 +29,9 @@ final class StatusCommand extends ClusterCommand {
     }
 
     @Override
-    Report run(Cluster cluster) {
-        JsonObject status = cluster.send(
-                ApiRequest.get("status").with("wait", Math.min(wait.toMillis(), WAIT_MAX.toMillis()) + "ms"));
+    Report run(ClusterClient cluster) {
+        JsonObject status = cluster.send(ApiRequest.get("status")
+                .with("wait", Math.min(wait.toMillis(), ApiLimits.STATUS_WAIT_MAX.toMillis()) + "ms"));
         List<String> seeds = cluster.member().isPresent() ? program().settings().seeds() : List.of();
         StatusReport report = new StatusReport(status, SilentSeeds.of(seeds, status.objects("nodes")));
         int exitCode = isChecking && !report.problems().isEmpty() ? ExitCode.REFUSED : ExitCode.DONE;

@@ -35,15 +35,11 @@ record StatusReport(JsonObject status, List<String> silentSeeds) {
     Map<String, Object> json() {
         Map<String, Object> json =
                 status.select("revision", "leader", "rules", "access", "unprotected", "problem", "nodes");
-        json.putAll(Json.object(
-                "silentSeeds",
-                silentSeeds,
-                "voters",
-                status.texts("voters"),
-                "problems",
-                problems(),
-                "notes",
-                status.texts("notes")));
+        json.putAll(Json.object()
+                .with("silentSeeds", silentSeeds)
+                .with("voters", status.texts("voters"))
+                .with("problems", problems())
+                .with("notes", status.texts("notes")));
         return json;
     }
 

@@ -22,7 +22,7 @@ record StepReport(JsonObject rollout, boolean isReached, JsonObject evidence) {
     private static final String ASK_AGAIN = "200ms";
 
     /** Waits until the nodes of that step have applied the candidates, one is unwell, the rollout has ended, or the time is over. */
-    static StepReport await(Cluster cluster, String id, long step, Duration atMost) {
+    static StepReport await(ClusterClient cluster, String id, long step, Duration atMost) {
         long untilNanos = System.nanoTime() + atMost.toNanos();
         ApiRequest status = ApiRequest.get("rollouts", id);
         for (JsonObject before = cluster.send(status); ; before = cluster.send(status.with("wait", ASK_AGAIN))) {
@@ -76,18 +76,12 @@ record StepReport(JsonObject rollout, boolean isReached, JsonObject evidence) {
     }
 
     private Map<String, Object> json() {
-        return Json.object(
-                "phase",
-                rollout.text("phase"),
-                "note",
-                rollout.text("note"),
-                "applied",
-                well(),
-                "rejecting",
-                evidence.object("unwell"),
-                "pending",
-                evidence.texts("pending"),
-                "silent",
-                evidence.texts("silent"));
+        return Json.object()
+                .with("phase", rollout.text("phase"))
+                .with("note", rollout.text("note"))
+                .with("applied", well())
+                .with("rejecting", evidence.object("unwell"))
+                .with("pending", evidence.texts("pending"))
+                .with("silent", evidence.texts("silent"));
     }
 }

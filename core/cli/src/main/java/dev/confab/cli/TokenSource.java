@@ -24,6 +24,9 @@ final class TokenSource {
     /** Every JWT begins with a JSON object in base64url. */
     private static final Pattern JWT = Pattern.compile("eyJ[\\w-]{7,}\\.[\\w.-]*");
 
+    /** A name that is more likely a token than its file. */
+    private static final Pattern RANDOM_TOKEN = Pattern.compile("[\\w+-]{32,}=*|[A-Za-z0-9+/]{43}=");
+
     private TokenSource() {}
 
     /**
@@ -43,9 +46,18 @@ final class TokenSource {
 
     /** As {@link #find}, for a URL, which always needs one. */
     static Credential require(ConnectionSettings settings) {
-        return read(settings)
+        return readForUrl(settings)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "--url needs a token: give --token-file FILE, CONFAB_TOKEN or --token-command COMMAND"));
+    }
+
+    private static Optional<Credential> readForUrl(ConnectionSettings settings) {
+        try {
+            return read(settings);
+        } catch (InvalidTokenException e) {
+            throw new InvalidTokenException(
+                    String.valueOf(e.getMessage()).replace("must be a JWT", "must be one word"));
+        }
     }
 
     /** Whether the token comes from a command, which may print another if it is run again. */
@@ -64,8 +76,8 @@ final class TokenSource {
                 throw new IllegalArgumentException(
                         "a token command and a token or its file are both given; leave out one");
             }
-            TokenCommand command =
-                    new TokenCommand(settings.findEvenIfBlank(COMMAND).orElseThrow(), InstantSource.system());
+            ShellTokenSupplier command =
+                    new ShellTokenSupplier(settings.findEvenIfBlank(COMMAND).orElseThrow(), InstantSource.system());
             var unused = command.get(); // its errors come before anything is sent
             return Optional.of(Credential.jwt(command));
         }
@@ -104,7 +116,8 @@ final class TokenSource {
             }
             return fixed(file.toString(), new String(bytes, StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new InvalidTokenException("the token file must be readable, was " + file + " ("
+            throw new InvalidTokenException("the token file must be readable, was "
+                    + (RANDOM_TOKEN.matcher(file.toString()).matches() ? "<token>" : file) + " ("
                     + e.getClass().getSimpleName() + ")");
         }
     }

@@ -63,7 +63,7 @@ final class WaitOption {
     record AwaitedStep(String id, long step) {}
 
     /** Reports a write; with {@code --wait}, also what the nodes made of it. */
-    Report report(Cluster cluster, ConfabCommand program, Written written) {
+    Report report(ClusterClient cluster, ConfabCommand program, Written written) {
         Duration time = atMost;
         return time == null || written.answer().texts("setBy").isEmpty()
                 ? written.report()
@@ -74,7 +74,7 @@ final class WaitOption {
     }
 
     /** Reports a write that asked for that step of a rollout; with {@code --wait}, also what its nodes made of the candidates. */
-    Report reportStep(Cluster cluster, ConfabCommand program, Report report, AwaitedStep awaited) {
+    Report reportStep(ClusterClient cluster, ConfabCommand program, Report report, AwaitedStep awaited) {
         Duration time = atMost;
         return time == null
                 ? report

@@ -48,9 +48,9 @@ final class WatchCommand extends ClusterCommand {
     }
 
     @Override
-    Report run(Cluster cluster) {
+    Report run(ClusterClient cluster) {
         count = count > 0 ? count : Integer.MAX_VALUE;
-        ApiRequest changes = ApiRequest.in("GET", "changes", namespace).withText("key", key);
+        ApiRequest changes = ApiRequest.inNamespace("GET", "changes", namespace).withText("key", key);
         JsonObject answer = cluster.send(changes);
         values.putAll(answer.objects("events").get(0).textsByName("values"));
         if (cluster.isUnknown(namespace)) {
@@ -79,7 +79,7 @@ final class WatchCommand extends ClusterCommand {
     }
 
     /** Returns null, after a pause, if the node cannot be asked now. */
-    private static @Nullable Response poll(Cluster cluster, ApiRequest request) {
+    private static @Nullable Response poll(ClusterClient cluster, ApiRequest request) {
         try {
             return cluster.exchange(request);
         } catch (Problem e) {
@@ -99,12 +99,12 @@ final class WatchCommand extends ClusterCommand {
     }
 
     private void print(JsonObject event, Secrets secrets) {
-        for (KeyStep stored : event.has("values")
+        for (ValueChange stored : event.has("values")
                 ? differences(event.textsByName("values"))
-                : event.objects("changes").stream().map(KeyStep::of).toList()) {
+                : event.objects("changes").stream().map(ValueChange::of).toList()) {
             values.compute(stored.key(), (same, old) -> stored.after().orElse(null));
             if (!isOver()) {
-                KeyStep step = stored.opened(namespace, secrets, program());
+                ValueChange step = stored.opened(namespace, secrets, program());
                 program()
                         .console()
                         .out()
@@ -117,27 +117,27 @@ final class WatchCommand extends ClusterCommand {
         }
     }
 
-    private List<KeyStep> differences(Map<String, String> now) {
+    private List<ValueChange> differences(Map<String, String> now) {
         return Stream.concat(values.keySet().stream(), now.keySet().stream())
                 .distinct()
                 .sorted()
-                .map(name ->
-                        new KeyStep(name, Optional.ofNullable(values.get(name)), Optional.ofNullable(now.get(name))))
+                .map(name -> new ValueChange(
+                        name, Optional.ofNullable(values.get(name)), Optional.ofNullable(now.get(name))))
                 .filter(step -> !step.before().equals(step.after()))
                 .toList();
     }
 
-    private static String line(JsonObject event, KeyStep step, Secrets secrets) {
+    private static String line(JsonObject event, ValueChange step, Secrets secrets) {
         String reason = event.findText("reason")
                 .filter(text -> !text.isEmpty())
                 .map(text -> " (" + text + ")")
                 .orElse("");
-        return Escapes.cell(event.number("revision") + " " + HistoryCommand.second(event) + " "
+        return Escapes.cell(event.number("revision") + " " + HistoryCommand.timeInSeconds(event) + " "
                 + event.findText("author").orElse("") + " " + secrets.sentence(step.key(), step.before(), step.after())
                 + reason);
     }
 
-    private static Map<String, Object> json(JsonObject event, KeyStep step, Secrets secrets) {
+    private static Map<String, Object> json(JsonObject event, ValueChange step, Secrets secrets) {
         Map<String, Object> json = event.select("revision", "time");
         json.putAll(Json.object(
                 "author",

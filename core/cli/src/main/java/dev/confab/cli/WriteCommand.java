@@ -1,5 +1,7 @@
 package dev.confab.cli;
 
+import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.text.Escapes;
 import picocli.CommandLine.Mixin;
 
 /** A command that changes configuration, with the options that all of them have. Used once. */
@@ -22,11 +24,26 @@ abstract class WriteCommand extends ClusterCommand {
 
     /** As the other, for an operation on one namespace. */
     final ApiRequest request(String method, String operation, String namespace) {
-        return writeOptions.addTo(ApiRequest.in(method, operation, namespace));
+        return writeOptions.addTo(ApiRequest.inNamespace(method, operation, namespace));
     }
 
     /** Reports a write; with {@code --wait}, also what the nodes made of it. */
-    final Report report(Cluster cluster, Written written) {
+    final Report report(ClusterClient cluster, Written written) {
         return wait.report(cluster, program(), written);
+    }
+
+    /** Scripts take standard output for the id, so the plan goes to standard error; with JSON only its warnings do. */
+    final Report startRollout(ClusterClient cluster, ApiRequest start) {
+        ConfabCommand program = program();
+        JsonObject answer = cluster.send(start);
+        String id = answer.text("id");
+        answer.texts("plan").stream()
+                .filter(line -> !program.isJson() || line.startsWith("warning: "))
+                .forEach(line -> program.complain(Escapes.line(line)));
+        return wait.reportStep(
+                cluster,
+                program,
+                Report.done(id + "\n", answer.select("id", "plan")),
+                new WaitOption.AwaitedStep(id, 1));
     }
 }

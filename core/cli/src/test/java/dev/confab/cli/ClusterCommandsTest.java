@@ -6,6 +6,8 @@ import dev.confab.cli.ShopCluster.Ended;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -101,8 +103,13 @@ final class ClusterCommandsTest {
             Ended put = ShopCluster.run("", false, nodes.environment(), "put", "a", "b", "2", "--timeout", "5s");
             Ended get = ShopCluster.run("", false, nodes.environment(), "get", "a", "b");
             Ended status = ShopCluster.run("", false, nodes.environment(), "status");
+            Path config = Files.createDirectory(nodes.home().resolve("config"));
+            Files.writeString(config.resolve("a.yml"), "b: 1");
+            Ended plan = ShopCluster.run(
+                    "", false, nodes.urlEnvironment(), "plan", config.toString(), "--check", "--timeout=1s");
 
             // then
+            assertThat(plan.exitCode()).as(plan.err()).isEqualTo(3);
             assertThat(put.exitCode()).isEqualTo(3);
             assertThat(put.out()).isEmpty();
             assertThat(put.err()).hasLineCount(1);

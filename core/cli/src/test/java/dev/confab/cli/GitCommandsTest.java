@@ -134,6 +134,7 @@ final class GitCommandsTest {
                     assertThat(plan.exitCode()).as(name).isOne();
                     assertThat(plan.err()).contains(said).doesNotContain("s3cret");
                 });
+        assertThat(run("plan ~/config --in git/none --prune").err()).contains("has no file");
         assertThat(home.resolve("plan.json")).doesNotExist();
         assertThat(run("plan ~/config --in git/invalid --out ~/config/plan.json")
                         .exitCode())
@@ -142,6 +143,21 @@ final class GitCommandsTest {
         write("git/sealed.yml", "k: '" + key.publicKey().seal("git/sealed", "k", "s3cret") + "'");
         assertThat(run("plan ~/config --out ~/plan.json --in git/sealed").out()).contains("+k=<sealed>");
         assertThat(run("apply ~/plan.json").out()).startsWith("committed");
+        run("plan ~/config --out ~/plan.json --in git/invalid");
+        assertThat(home.resolve("plan.json"))
+                .as("a pipeline would apply the earlier plan")
+                .doesNotExist();
+    }
+
+    @Test
+    void shouldApplyNoPlaintextUnderAPrefixThatWasSealedAfterThePlan() throws IOException {
+        write("git/later.yml", "k: s3cret");
+        run("plan ~/config --in git/later --out ~/plan.json");
+
+        shop.node().sealing("git/later").to(TestSealKey.generate().publicKey()).join();
+
+        assertThat(run("apply ~/plan.json").err()).contains("has plaintext for k");
+        assertThat(shop.node().namespaces()).doesNotContain("git/later");
     }
 
     @Test
@@ -161,8 +177,15 @@ final class GitCommandsTest {
 
         // then
         assertThat(shop.map("git/gray").get("a")).contains("1");
+        assertThat(run("apply ~/plan.json").err()).contains("rollout " + id + " was started after the plan");
+        Ended same = run("plan ~/config --in git/gray --check");
+        assertThat(same.err())
+                .contains("left to rollout " + id + ": git/gray:a", "git/gray:b has a temporary value of alice")
+                .doesNotContain("would abort");
+        assertThat(same.out()).doesNotContain("+a=2");
+        write("git/gray.yml", "a: 3\nb: 0");
         assertThat(run("plan ~/config --in git/gray").err())
-                .contains("this would abort rollout " + id, "git/gray:b has a temporary value of alice");
+                .contains("this would abort rollout " + id, "confab pending cancel git/gray:b");
         shop.node().rollout(id).abort().join();
         shop.map("git/gray").remove("b").join();
     }

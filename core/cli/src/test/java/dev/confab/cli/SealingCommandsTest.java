@@ -7,6 +7,7 @@ import dev.confab.ConfabOptions;
 import dev.confab.ConfigMap;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.rollout.Step;
+import dev.confab.schema.Rule;
 import dev.confab.settings.Setting;
 import dev.confab.testing.TestSealKey;
 import java.io.IOException;
@@ -70,11 +71,9 @@ final class SealingCommandsTest {
         assertThat(ShopCluster.run("", false, environment, "get", "sealed-get", "url"))
                 .isEqualTo(new Ended(0, "s3cret\n", ""));
         assertThat(run("get sealed-get moved --key-file ~/a.key").err()).contains("is damaged");
-        if (!shop.isThroughUrl()) { // a token need not see every prefix, so a key that fits none is no error there
-            Ended wrong = run("--key-file ~/b.key get sealed-get url --key-file ~/a.key");
-            assertThat(wrong.err()).contains("b.key fits no sealed prefix");
-            assertThat(wrong.exitCode()).isEqualTo(2);
-        }
+        Ended wrong = run("--key-file ~/b.key get sealed-get url --key-file ~/a.key");
+        assertThat(wrong.err()).contains("b.key fits no sealed prefix");
+        assertThat(wrong.exitCode()).isEqualTo(2);
     }
 
     @Test
@@ -241,6 +240,18 @@ final class SealingCommandsTest {
                     .doesNotContain("unseal(", "force()");
         }
         assertThat(output("put sealed-rule db.password {sealed:1:cut")).contains("only begins like a sealed text");
+    }
+
+    @Test
+    void shouldReportInADryRunThatTheSchemaRefusesWhatWouldBeSealed() throws IOException {
+        sealed("sealed-dry");
+        shop.node().schema("sealed-dry").set(Rule.parse("pin", "type=integer")).join();
+        Files.writeString(home.resolve("a.properties"), "pin=s3cret");
+
+        Ended dryRun = run("import sealed-dry ~/a.properties --dry-run --json");
+
+        assertThat(dryRun.out()).contains("\"accepted\":false", "pin must be").doesNotContain("s3cret");
+        assertThat(dryRun.exitCode()).isOne();
     }
 
     @Test

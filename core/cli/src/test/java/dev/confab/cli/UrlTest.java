@@ -93,7 +93,7 @@ final class UrlTest {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
         String first = issuer.token("first");
         Path file = Files.writeString(home.resolve("token"), first + "\n");
-        TokenCommand command = new TokenCommand("cat '" + file + "'", now::get);
+        ShellTokenSupplier command = new ShellTokenSupplier("cat '" + file + "'", now::get);
         assertThat(command.get()).isEqualTo(first);
 
         String second = issuer.token("second");

@@ -12,13 +12,13 @@ import java.util.Optional;
 
 /** Who asks for an operation. Rights are checked against the state from which the answer is made. Thread-safe. */
 interface ApiCaller {
-    /** Who it is, and then its groups. */
+    /** The caller's principal, followed by its groups. */
     List<String> principals();
 
     /** Returns why it lacks that right in that namespace; empty if it has it. */
     Optional<Problem> denial(State state, Right right, String namespace);
 
-    /** What it was given; goes through all namespaces. */
+    /** The caller's grants; scans all grants. */
     default List<Grant> grants(State state) {
         List<String> principals = principals();
         return Grants.of(state).all().stream()

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What an {@link HttpApi} says. Immutable. */
+/** The settings of an {@link HttpApi}. Immutable. */
 public record ApiOptions(
         Address address, ApiOptions.@Nullable TlsFiles tls, boolean isInsecure, List<TokenFile> tokens) {
     public static final ApiAccess<Function<HttpApi, ApiOptions>> OF = ApiAccess.to(HttpApi.class);

@@ -40,7 +40,8 @@ public final class ApiProperties {
         if (listen.isEmpty()) {
             return Optional.empty();
         } else if (certificate.isPresent() != key.isPresent()) {
-            throw new IllegalArgumentException("the HTTP API needs both its certificate and its key, but has one");
+            throw new IllegalArgumentException(
+                    "the HTTP API needs both its certificate and its key, but only one of them is set");
         }
         HttpApi api = isInsecure ? HttpApi.on(listen.get()).insecure() : HttpApi.on(listen.get());
         for (String token : tokens.stream().flatMap(NEXT_TOKEN::splitAsStream).toList()) {

@@ -62,7 +62,7 @@ public final class ApiServer implements AutoCloseable {
     public void serve(Confab confab, Node node) {
         Operations served = new Operations(confab, node, Waits.WAITS_MAX);
         operations = served;
-        listener.serve(new Gate(confab, node, tokens, served));
+        listener.serve(new Authenticator(confab, node, tokens, served));
         var unused = files.scheduleWithFixedDelay(this::readFiles, 1, 1, TimeUnit.SECONDS);
         log.info(
                 "[{}] serves the HTTP API at {}://{}",

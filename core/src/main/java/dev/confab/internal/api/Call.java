@@ -29,7 +29,6 @@ import java.util.function.Supplier;
 final class Call {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
-    private static final Duration REMOTE_TIMEOUT_MAX = Duration.ofMinutes(1);
 
     /**
      * What the calls of one node share.
@@ -52,7 +51,7 @@ final class Call {
         this.request = request;
         this.query = query;
         this.caller = caller;
-        this.timeout = query.duration("timeout", caller.ownsNode() ? TIMEOUT_MAX : REMOTE_TIMEOUT_MAX);
+        this.timeout = query.duration("timeout", caller.ownsNode() ? TIMEOUT_MAX : ApiLimits.TIMEOUT_MAX);
         if (!scope.node.isReady() || scope.node.replica().state().revision() == 0) {
             throw new Problem(
                     Problem.Type.UNAVAILABLE, "this node has no configuration yet; ask another, or try again later");
@@ -60,14 +59,14 @@ final class Call {
         refresh();
     }
 
-    /** Goes on from the node's present state, if the caller's token is still good. */
+    /** Reads the node's current state, and checks that the caller's token is still good. */
     void refresh() {
-        advance();
+        refreshWithoutTokenCheck();
         caller.requireValid(state);
     }
 
-    /** Goes on from the node's present state, whatever has become of the token: a write that was made must be answered. */
-    void advance() {
+    /** For after a write, which must be answered even if the token has ended meanwhile. */
+    void refreshWithoutTokenCheck() {
         State present = node().replica().state();
         if (present != state) {
             state = present;
@@ -173,11 +172,10 @@ final class Call {
 
     void requireAnyRight() {
         if (!caller.hasAnyRight(state)) {
-            String principal = caller.principals().get(0);
             throw new Problem(
                     Problem.Type.DENIED,
-                    principal
-                            + " has no grant, nor has one of its groups; an administrator can give one with: confab access grant");
+                    "no grant names " + String.join(" or ", caller.principals())
+                            + "; an administrator can give one with: confab access grant");
         }
     }
 
@@ -205,11 +203,12 @@ final class Call {
 
     /** The body, which may have no other members than these. */
     JsonObject body(String... members) {
-        return JsonObject.parse(bodyText()).only(members);
+        return JsonObject.parse(bodyText(), caller.ownsNode() ? Integer.MAX_VALUE : ApiLimits.BODY_VALUES_MAX)
+                .only(members);
     }
 
     static Response ok(Map<String, ?> json) {
-        return Response.of(200, Response.JSON, Json.write(json) + "\n");
+        return Response.of(200, Response.JSON, Json.line(json));
     }
 
     /**

@@ -24,7 +24,7 @@ final class Changes implements Poll {
     private final Predicate<String> isWatched;
     private final Connection connection;
 
-    /** Up to where the client knows all that matters. It moves on past other commits, so a long wait needs none that are forgotten. */
+    /** The position up to which the client has all watched changes. It moves on past other commits, so a long wait needs none that are forgotten. */
     private Token known;
 
     Changes(Call call) {
@@ -85,14 +85,10 @@ final class Changes implements Poll {
         return call.shared(
                 Response.JSON,
                 List.of(from, known),
-                () -> Json.write(Json.object(
-                                "position",
-                                known,
-                                "sealed",
-                                Shapes.onlyIf(call.state().seals().covers(namespace)),
-                                "events",
-                                events.get()))
-                        + "\n");
+                () -> Json.line(Json.object()
+                        .with("position", known)
+                        .flag("sealed", call.state().seals().covers(namespace))
+                        .with("events", events.get())));
     }
 
     private Map<String, Object> event(RecentCommit recent) {
@@ -101,43 +97,29 @@ final class Changes implements Poll {
         recent.grouped().byKey(namespace).forEach((key, index) -> {
             if (isWatched.test(key)) {
                 Change change = commit.changes().get(index);
-                changes.add(Json.object(
-                        "key",
-                        key,
-                        "before",
-                        recent.replaced(index).map(VersionedValue::value),
-                        "after",
-                        change.value(),
-                        "version",
-                        change.version()));
+                changes.add(Json.object()
+                        .with("key", key)
+                        .with("before", recent.replaced(index).map(VersionedValue::value))
+                        .with("after", change.value())
+                        .with("version", change.version()));
             }
         });
-        return Json.object(
-                "kind",
-                "commit",
-                "revision",
-                commit.revision(),
-                "time",
-                commit.time(),
-                "author",
-                commit.author(),
-                "reason",
-                commit.reason(),
-                "changes",
-                changes);
+        return Json.object()
+                .with("kind", "commit")
+                .with("revision", commit.revision())
+                .with("time", commit.time())
+                .with("author", commit.author())
+                .with("reason", commit.reason())
+                .with("changes", changes);
     }
 
     private Map<String, Object> completeState() {
         Map<String, String> values = call.state().namespace(namespace).toMap();
         values.keySet().removeIf(isWatched.negate());
-        return Json.object(
-                "kind",
-                "state",
-                "revision",
-                call.state().revision(),
-                "time",
-                call.state().time(),
-                "values",
-                values);
+        return Json.object()
+                .with("kind", "state")
+                .with("revision", call.state().revision())
+                .with("time", call.state().time())
+                .with("values", values);
     }
 }

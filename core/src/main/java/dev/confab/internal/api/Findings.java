@@ -2,6 +2,7 @@ package dev.confab.internal.api;
 
 import dev.confab.Status;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.json.Members;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.runtime.ClusterReport;
 import dev.confab.runtime.ClusterReport.Voter;
@@ -97,14 +98,14 @@ public record Findings(
                         "rejectedValueCount", report.rejectedValueCount(),
                         "rejectedValues",
                                 report.rejectedValues().stream()
-                                        .map(one -> Json.object(
-                                                "setting", one.setting(),
-                                                "key", one.key(),
-                                                "revision", one.revision(),
-                                                "author", one.author(),
-                                                "reason", one.reason()))
+                                        .map(one -> Json.object()
+                                                .with("setting", one.setting())
+                                                .with("key", one.key())
+                                                .with("revision", one.revision())
+                                                .with("author", one.author())
+                                                .with("reason", one.reason()))
                                         .toList())));
-        List<Map<String, Object>> keys = restarts.keys().stream()
+        List<Members> keys = restarts.keys().stream()
                 .filter(key -> key.node().equals(node))
                 .map(key -> Json.object("namespace", key.namespace(), "key", key.key(), "bean", key.bean()))
                 .toList();

@@ -1,8 +1,6 @@
 package dev.confab.internal.api;
 
-import dev.confab.Rollback;
 import dev.confab.access.Grant;
-import dev.confab.access.Right;
 import dev.confab.history.AuditChange;
 import dev.confab.history.AuditEntry;
 import dev.confab.history.AuditPage;
@@ -10,18 +8,17 @@ import dev.confab.history.Comparison;
 import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
 import dev.confab.history.PastCommit;
+import dev.confab.history.PastView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
-import dev.confab.model.Outcome;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the past as it is stored, and rolls back to it. */
+/** Reads the past as it is stored. */
 final class HistoryOperations {
     /** How many commits one request looks through for those that the caller may read. */
     static final int SCANNED_MAX = 5_000;
@@ -34,41 +31,31 @@ final class HistoryOperations {
         String namespace = call.readableNamespace();
         HistoryPage page =
                 call.node().history().page(namespace, call.query().find("key").orElse(null), range(call));
-        return Json.object(
-                "sealed",
-                Shapes.onlyIf(call.state().seals().covers(namespace)),
-                "commits",
-                page.commits().stream().map(HistoryOperations::commit).toList(),
-                "next",
-                page.next().map(HistoryRange::upTo));
+        return Json.object()
+                .flag("sealed", call.state().seals().covers(namespace))
+                .with(
+                        "commits",
+                        page.commits().stream().map(HistoryOperations::commit).toList())
+                .with("next", page.next().map(HistoryRange::upTo));
     }
 
     private static Map<String, Object> commit(PastCommit commit) {
-        return Json.object(
-                "revision",
-                commit.revision(),
-                "time",
-                commit.time(),
-                "author",
-                commit.author(),
-                "node",
-                commit.node(),
-                "reason",
-                commit.reason(),
-                "rolledBackBy",
-                commit.rolledBackBy().stream().boxed().findFirst(),
-                "changes",
-                commit.changes().stream()
-                        .map(step -> Json.object(
-                                "key",
-                                step.key(),
-                                "before",
-                                step.oldValue(),
-                                "after",
-                                step.newValue(),
-                                "version",
-                                step.version()))
-                        .toList());
+        return Json.object()
+                .with("revision", commit.revision())
+                .with("time", commit.time())
+                .with("author", commit.author())
+                .with("node", commit.node())
+                .with("reason", commit.reason())
+                .with("rolledBackBy", commit.rolledBackBy().stream().boxed().findFirst())
+                .with(
+                        "changes",
+                        commit.changes().stream()
+                                .map(step -> Json.object()
+                                        .with("key", step.key())
+                                        .with("before", step.oldValue())
+                                        .with("after", step.newValue())
+                                        .with("version", step.version()))
+                                .toList());
     }
 
     /** The commits of all namespaces, each with the changes that the caller may read. Those without any are left out. */
@@ -106,31 +93,22 @@ final class HistoryOperations {
     }
 
     private static Map<String, Object> entry(AuditEntry entry, List<AuditChange> changes) {
-        return Json.object(
-                "revision",
-                entry.revision(),
-                "time",
-                entry.time(),
-                "author",
-                entry.author(),
-                "node",
-                entry.node(),
-                "reason",
-                entry.reason(),
-                "changes",
-                changes.stream()
-                        .map(change -> Json.object(
-                                "what",
-                                change.what(),
-                                "namespace",
-                                change.namespace(),
-                                "key",
-                                change.key(),
-                                "before",
-                                change.before(),
-                                "after",
-                                change.after()))
-                        .toList());
+        return Json.object()
+                .with("revision", entry.revision())
+                .with("time", entry.time())
+                .with("author", entry.author())
+                .with("node", entry.node())
+                .with("reason", entry.reason())
+                .with(
+                        "changes",
+                        changes.stream()
+                                .map(change -> Json.object()
+                                        .with("what", change.what())
+                                        .with("namespace", change.namespace())
+                                        .with("key", change.key())
+                                        .with("before", change.before())
+                                        .with("after", change.after()))
+                                .toList());
     }
 
     private static HistoryRange range(Call call) {
@@ -147,8 +125,9 @@ final class HistoryOperations {
         String namespace = call.readableNamespace();
         State state = call.state();
         Optional<String> other = call.query().find("with").map(call::requireReadable);
+        Optional<String> from = call.query().find("from");
         Optional<String> to = call.query().find("to");
-        if (other.isPresent() == call.query().find("from").isPresent() || (other.isPresent() && to.isPresent())) {
+        if (other.isPresent() ? from.or(() -> to).isPresent() : from.isEmpty()) {
             throw new IllegalArgumentException(
                     "expected either the parameter from, perhaps with to, or the parameter with");
         }
@@ -158,67 +137,21 @@ final class HistoryOperations {
                         state.namespace(namespace).toMap(),
                         other.get(),
                         state.namespace(other.get()).toMap())
-                : Comparison.of(
-                        call.node()
-                                .history()
-                                .at(
-                                        namespace,
-                                        revision(call, namespace, call.query().require("from"))),
-                        call.node()
-                                .history()
-                                .at(
-                                        namespace,
-                                        to.map(moment -> revision(call, namespace, moment))
-                                                .orElse(state.revision())));
-        return Shapes.with(
-                Shapes.difference(state, namespace, comparison),
-                "sealed",
-                Shapes.onlyIf(state.seals().covers(namespace)
-                        || other.filter(state.seals()::covers).isPresent()));
+                : Comparison.of(at(call, namespace, from), at(call, namespace, to));
+        boolean isSealed = state.seals().covers(namespace)
+                || other.filter(state.seals()::covers).isPresent();
+        return Json.copyOf(SharedJson.difference(state, namespace, comparison)).flag("sealed", isSealed);
     }
 
-    static Map<String, ?> rollback(Call call) {
-        String namespace = call.query().part("namespace");
-        JsonObject body = call.body("to", "keys", "withRules");
-        Write write = new Write(call).needs(Right.WRITE, namespace);
-        Rollback rollback = call.author().rollback();
-        Conditions.of(call).revision().ifPresent(rollback::ifRevision);
-        rollback.to(revision(call, namespace, body.text("to")));
-        if (body.has("keys")) { // an empty list must not mean all
-            rollback.keys(namespace, body.texts("keys").toArray(String[]::new));
-        } else {
-            rollback.namespace(namespace);
-        }
-        if (body.is("withRules")) {
-            write.needs(body.has("keys") ? Right.WRITE : Right.SCHEMA, namespace);
-            rollback.withRules();
-        }
-        if (write.isDryRun()) {
-            return write.tried(rollback.dryRun(), byNamespace(rollback.preview().differences()));
-        }
-        Outcome outcome = rollback.commit().join();
-        return write.sets(
-                        namespace,
-                        body.has("keys")
-                                ? body.texts("keys")
-                                : call.node()
-                                        .replica()
-                                        .state()
-                                        .namespace(namespace)
-                                        .keys())
-                .committed(outcome);
-    }
-
-    /** Each is from {@code namespace@revision}. */
-    private static Map<String, Comparison> byNamespace(List<Comparison> differences) {
-        Map<String, Comparison> named = new LinkedHashMap<>();
-        differences.forEach(each ->
-                named.put(each.from().substring(0, each.from().lastIndexOf('@')), each));
-        return named;
+    /** Without a moment, as it is now. */
+    private static PastView at(Call call, String namespace, Optional<String> moment) {
+        long revision = moment.map(text -> revision(call, namespace, text))
+                .orElse(call.state().revision());
+        return call.node().history().at(namespace, revision);
     }
 
     /** Returns the revision of a moment: a revision, a time or a label. */
-    private static long revision(Call call, String namespace, String moment) {
+    static long revision(Call call, String namespace, String moment) {
         if (moment.matches("\\d{1,18}")) {
             return Long.parseLong(moment);
         } else if (moment.matches("\\d{4}-\\d{2}-\\d{2}T.*:.*")) {
@@ -227,6 +160,6 @@ final class HistoryOperations {
         Map<String, Long> labels = call.confab().map(namespace).labels();
         return Optional.ofNullable(labels.get(moment))
                 .orElseThrow(() -> new IllegalArgumentException("a moment must be a revision, a time or a label of "
-                        + namespace + ", one of " + labels.keySet() + ", was " + Query.quoted(moment)));
+                        + namespace + ", one of " + labels.keySet() + ", was " + JsonObject.quoted(moment)));
     }
 }

@@ -34,9 +34,9 @@ final class LabelOperations {
 
     private static Map<String, ?> write(Call call, BiFunction<ConfigMap, String, CompletableFuture<Outcome>> change) {
         String namespace = call.query().part("namespace");
-        Write write = new Write(call).needs(Right.WRITE, namespace);
+        Write write = new Write(call).requireRight(Right.WRITE, namespace);
         Conditions.of(call).requireNone();
-        return write.committed(
+        return write.answer(
                 change.apply(call.author().map(namespace), call.query().require("label"))
                         .join());
     }

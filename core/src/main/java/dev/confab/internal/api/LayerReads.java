@@ -3,6 +3,7 @@ package dev.confab.internal.api;
 import dev.confab.LayeredMap;
 import dev.confab.access.Right;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.seal.Keyring;
@@ -54,7 +55,7 @@ final class LayerReads {
                         .namespace(layer)
                         .keys()
                         .forEach(key -> keys.computeIfAbsent(key, absent -> origin(values, key))));
-        return Shapes.with(members(call, layers), "keys", keys);
+        return Json.copyOf(members(call, layers)).with("keys", keys);
     }
 
     private static Map<String, Object> origin(LayeredValues values, String key) {
@@ -67,9 +68,9 @@ final class LayerReads {
         return Json.object(
                 "from",
                 counting == null ? null : values.layerNameOf(counting),
-                "spelled",
+                "usedSpelling",
                 key.equals(counting) ? null : counting,
-                "held",
+                "layers",
                 held);
     }
 
@@ -99,7 +100,7 @@ final class LayerReads {
         for (String left : call.query().all("without")) {
             if (left.equals(namespace) || !names.remove(left)) {
                 throw new IllegalArgumentException(
-                        "without must be one of the lower layers of " + names + ", was " + Query.quoted(left));
+                        "without must be one of the lower layers of " + names + ", was " + JsonObject.quoted(left));
             }
         }
         return new Layers(List.of(), List.copyOf(names));
@@ -113,11 +114,7 @@ final class LayerReads {
                     ? null
                     : call.caller().denial(call.state(), Right.READ, layer).orElse(null);
             if (denial != null) {
-                throw Problem.denied(
-                        denial.members().text("principal"),
-                        layer,
-                        Right.READ,
-                        denial.detail() + ". Or leave that layer out: without=" + layer);
+                throw denial.withAdvice("Or leave that layer out: without=" + layer);
             }
         }
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The command line on a node of its own. It reads everything, as every member does.
  *
- * @param proven who the leader takes it for; null if that is unknown here
+ * @param proven the caller as the leader verified it; null if that is unknown here
  */
 record MemberCaller(Author author, @Nullable Caller proven) implements ApiCaller {
     @Override

@@ -41,19 +41,20 @@ record NodeRow(String node, String role, String address, Optional<PeerStatus> pe
     }
 
     Map<String, Object> json(Findings findings) {
-        Map<String, Object> json = Json.object(
-                "node", node,
-                "role", role,
-                "state", state(),
-                "revision", revision(),
-                "behind", behind(),
-                "heardMillisAgo", heard().map(Duration::toMillis),
-                "address", address,
-                "certificate",
+        Map<String, Object> json = Json.object()
+                .with("node", node)
+                .with("role", role)
+                .with("state", state())
+                .with("revision", revision())
+                .with("behind", behind())
+                .with("heardMillisAgo", heard().map(Duration::toMillis))
+                .with("address", address)
+                .with(
+                        "certificate",
                         node.equals(findings.own().node())
                                 ? findings.own().certificate()
-                                : peer.flatMap(PeerStatus::certificate),
-                "labels", peer.map(PeerStatus::labels).orElse(Map.of()));
+                                : peer.flatMap(PeerStatus::certificate))
+                .with("labels", peer.map(PeerStatus::labels).orElse(Map.of()));
         json.putAll(findings.json(node));
         return json;
     }

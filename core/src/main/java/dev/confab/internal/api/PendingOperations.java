@@ -24,9 +24,9 @@ final class PendingOperations {
                 .findFirst()
                 .orElseThrow(() -> new Problem(Problem.Type.NOT_FOUND, "nothing of the id " + id + " is pending"));
         Write write = new Write(call);
-        pending.namespaces().forEach(namespace -> write.needs(Right.WRITE, namespace));
+        pending.namespaces().forEach(namespace -> write.requireRight(Right.WRITE, namespace));
         Conditions.of(call).requireNone();
-        return write.committed(call.author().cancel(pending).join());
+        return write.answer(call.author().cancel(pending).join());
     }
 
     private static Stream<Pending> readable(Call call) {
@@ -37,32 +37,20 @@ final class PendingOperations {
     }
 
     private static Map<String, Object> json(Call call, Pending pending) {
-        Map<String, Object> json = Json.object(
-                "id",
-                pending.id(),
-                "due",
-                pending.due(),
-                "revision",
-                pending.revision(),
-                "author",
-                pending.author(),
-                "node",
-                pending.node(),
-                "reason",
-                pending.reason(),
-                "namespaces",
-                pending.namespaces());
+        Map<String, Object> json = Json.object()
+                .with("id", pending.id())
+                .with("due", pending.due())
+                .with("revision", pending.revision())
+                .with("author", pending.author())
+                .with("node", pending.node())
+                .with("reason", pending.reason())
+                .with("namespaces", pending.namespaces());
         return pending instanceof Pending.Expiry expiry
-                ? Shapes.with(
-                        json,
-                        "namespace",
-                        expiry.namespace(),
-                        "key",
-                        expiry.key(),
-                        "beneath",
-                        expiry.beneath(),
-                        "sealed",
-                        Shapes.onlyIf(call.state().seals().covers(expiry.namespace())))
-                : Shapes.with(json, "changes", ((Pending.Scheduled) pending).changes());
+                ? Json.copyOf(json)
+                        .with("namespace", expiry.namespace())
+                        .with("key", expiry.key())
+                        .with("restores", expiry.beneath())
+                        .flag("sealed", call.state().seals().covers(expiry.namespace()))
+                : Json.copyOf(json).with("changes", ((Pending.Scheduled) pending).changes());
     }
 }

@@ -4,7 +4,7 @@ import dev.confab.internal.http.Response;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the answer to a call from {@link Call#state}. It is asked again after changes until it has something to say. One thread at a time. */
+/** Makes the answer to a call from {@link Call#state}. It is polled again after changes until it returns one. One thread at a time. */
 interface Poll {
     /**
      * Returns the answer, or null to wait on. It checks the caller's rights each time.
@@ -14,7 +14,7 @@ interface Poll {
     @Nullable
     Response poll(boolean isLast);
 
-    /** The namespaces whose commits it is asked after at once. After other changes it is asked within a second. */
+    /** A commit in one of these namespaces triggers a poll at once; any other change does within a second. */
     default List<String> namespaces() {
         return List.of();
     }

@@ -100,7 +100,7 @@ public final class Problem extends RuntimeException {
             return new Problem(
                     Type.INVALID_VALUE,
                     detail,
-                    Json.object("violations", Shapes.violations(invalid.violations()), "count", invalid.count()));
+                    Json.object("violations", SharedJson.violations(invalid.violations()), "count", invalid.count()));
         } else if (failure instanceof HistoryGoneException gone) {
             return new Problem(Type.HISTORY_GONE, detail, Json.object("oldestReadable", gone.oldestReadable()));
         }
@@ -163,6 +163,11 @@ public final class Problem extends RuntimeException {
                 Type.DENIED, detail, Json.object("principal", principal, "namespace", namespace, "right", right));
     }
 
+    /** Returns this with a sentence more. */
+    Problem withAdvice(String advice) {
+        return new Problem(type, status, detail() + ". " + advice, members);
+    }
+
     public Type type() {
         return type;
     }
@@ -173,18 +178,21 @@ public final class Problem extends RuntimeException {
 
     /** The members that its type adds. */
     public JsonObject members() {
-        return JsonObject.parse(Json.write(members));
+        return JsonObject.of(members);
     }
 
     Map<String, @Nullable Object> json() {
-        Map<String, @Nullable Object> json = new LinkedHashMap<>(
-                Json.object("type", type.uri(), "title", type.title(), "status", status, "detail", detail()));
+        Map<String, @Nullable Object> json = new LinkedHashMap<>(Json.object()
+                .with("type", type.uri())
+                .with("title", type.title())
+                .with("status", status)
+                .with("detail", detail()));
         json.putAll(members);
         return json;
     }
 
     Response toResponse() {
-        Response response = Response.of(status, CONTENT_TYPE, Json.write(json()) + "\n");
+        Response response = Response.of(status, CONTENT_TYPE, Json.line(json()));
         return switch (status) {
             case 401 -> response.with("WWW-Authenticate", "Bearer");
             case 503 -> response.with("Retry-After", "1");

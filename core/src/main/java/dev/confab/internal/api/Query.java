@@ -2,9 +2,8 @@ package dev.confab.internal.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.confab.internal.text.Escapes;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.model.Token;
-import dev.confab.schema.Violation;
 import dev.confab.settings.ValueType;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -48,14 +47,18 @@ final class Query {
                 values.computeIfAbsent(parts[0], name -> new ArrayList<>())
                         .add(parts.length == 2 ? decoded(parts[1]) : "");
             } else if (!pair.isEmpty()) {
-                throw new IllegalArgumentException(
-                        "expected the parameters " + String.join(", ", known) + ", found " + quoted(parts[0]));
+                throw new IllegalArgumentException("expected the parameters " + String.join(", ", known) + ", found "
+                        + JsonObject.quoted(parts[0]));
             }
         }
     }
 
     /** A part of the path. */
     String part(String name) {
+        if (("/" + path.group(name) + "/").contains("//")) { // as an unset variable of a shell makes it
+            throw new IllegalArgumentException("the " + name
+                    + " must have no empty segment and no slash at its ends; if it does, write its slashes as %2F");
+        }
         return decoded(path.group(name));
     }
 
@@ -79,7 +82,7 @@ final class Query {
     boolean is(String name) {
         String text = find(name).orElse("false");
         if (!text.matches("(?i)true|false|")) {
-            throw new IllegalArgumentException(name + " must be true or false, was " + quoted(text));
+            throw new IllegalArgumentException(name + " must be true or false, was " + JsonObject.quoted(text));
         }
         return !text.equalsIgnoreCase("false");
     }
@@ -90,7 +93,7 @@ final class Query {
 
     static long number(String name, String text) {
         if (!text.matches("\\d{1,18}")) {
-            throw new IllegalArgumentException(name + " must be a whole number, was " + quoted(text));
+            throw new IllegalArgumentException(name + " must be a whole number, was " + JsonObject.quoted(text));
         }
         return Long.parseLong(text);
     }
@@ -99,14 +102,15 @@ final class Query {
         Optional<Duration> time = find(name).map(text -> duration(name, text));
         if (time.filter(given -> given.compareTo(max) > 0).isPresent()) {
             throw new IllegalArgumentException(
-                    name + " must be at most " + max.toSeconds() + "s, was " + quoted(require(name)));
+                    name + " must be at most " + max.toSeconds() + "s, was " + JsonObject.quoted(require(name)));
         }
         return time;
     }
 
     /** A number alone is refused, since settings take it for milliseconds and most clients mean seconds. */
     static Duration duration(String name, String text) {
-        String expected = name + " must be a time with its unit, such as 500ms, 30s or PT5M, was " + quoted(text);
+        String expected =
+                name + " must be a time with its unit, such as 500ms, 30s or PT5M, was " + JsonObject.quoted(text);
         try {
             Duration time = ValueType.of(Duration.class).decode(text);
             if (!time.isNegative() && (time.isZero() || text.chars().anyMatch(Character::isLetter))) {
@@ -127,7 +131,7 @@ final class Query {
             throw new DateTimeException("the year has more than four digits");
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(
-                    name + " must be a time such as 2026-12-24T18:00:00Z, was " + quoted(text)
+                    name + " must be a time such as 2026-12-24T18:00:00Z, was " + JsonObject.quoted(text)
                             + "; in a URL, write + as %2B",
                     e);
         }
@@ -140,8 +144,8 @@ final class Query {
     /** Takes it also as an ETag, with its quotes. */
     static Token position(String name, String text) {
         return Conditions.parse(text)
-                .orElseThrow(() -> new IllegalArgumentException(name + " must be a position as the API gives it, "
-                        + Token.LENGTH + " characters and no revision, was " + quoted(text)));
+                .orElseThrow(() -> new IllegalArgumentException(name + " must be a position of " + Token.LENGTH
+                        + " characters from an earlier answer, not a revision number; was " + JsonObject.quoted(text)));
     }
 
     /** Decodes bytes as UTF-8, and refuses others instead of replacing them. */
@@ -151,10 +155,6 @@ final class Query {
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException(what + " must be UTF-8 text, but is not; send binary data as Base64", e);
         }
-    }
-
-    static String quoted(String text) {
-        return Escapes.json(Violation.abbreviated(text));
     }
 
     private static String decoded(String text) {

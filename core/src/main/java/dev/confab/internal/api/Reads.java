@@ -4,6 +4,7 @@ import dev.confab.format.ConfigFormat;
 import dev.confab.internal.api.TaggedRead.Resource;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
@@ -29,7 +30,8 @@ final class Reads {
         String key = call.query().part("key");
         Optional<String> format = call.query().find("format");
         if (format.isPresent() && !format.get().equals("text")) {
-            throw new IllegalArgumentException("the format of a key must be text, was " + Query.quoted(format.get()));
+            throw new IllegalArgumentException(
+                    "the format of a key must be text, was " + JsonObject.quoted(format.get()));
         }
         return new TaggedRead(
                 call,
@@ -43,7 +45,7 @@ final class Reads {
                 namespace + " has no key " + key);
     }
 
-    /** A script must get nothing that it could take for the value. */
+    /** Refuses a sealed value, so that a script cannot mistake ciphertext for the value. */
     private static Resource text(Call call, String namespace, String key, VersionedValue stored) {
         if (call.state().seals().isCiphertext(namespace, stored.value())) {
             throw new SealedException(
@@ -57,19 +59,13 @@ final class Reads {
     private static Resource json(Call call, String namespace, String key, VersionedValue stored) {
         return Resource.json(
                 stored.revision(),
-                () -> Json.object(
-                        "namespace",
-                        namespace,
-                        "key",
-                        key,
-                        "value",
-                        stored.value(),
-                        "version",
-                        stored.version(),
-                        "revision",
-                        stored.revision(),
-                        "sealed",
-                        Shapes.onlyIf(call.state().seals().isCiphertext(namespace, stored.value()))));
+                () -> Json.object()
+                        .with("namespace", namespace)
+                        .with("key", key)
+                        .with("value", stored.value())
+                        .with("version", stored.version())
+                        .with("revision", stored.revision())
+                        .flag("sealed", call.state().seals().isCiphertext(namespace, stored.value())));
     }
 
     static Poll namespace(Call call) {
@@ -86,11 +82,9 @@ final class Reads {
                                     call,
                                     revision(state, name),
                                     namespace::toMap,
-                                    Json.object(
-                                            "namespace",
-                                            name,
-                                            "sealed",
-                                            Shapes.onlyIf(state.seals().covers(name)))));
+                                    Json.object()
+                                            .with("namespace", name)
+                                            .flag("sealed", state.seals().covers(name))));
                 },
                 "the namespace " + name + " has had no key so far");
     }
@@ -110,14 +104,14 @@ final class Reads {
     static Resource values(
             Call call, long revision, Supplier<Map<String, String>> values, Map<String, Object> members) {
         return switch (call.query().find("format").orElse("")) {
-            case "" -> Resource.json(revision, () -> Shapes.with(members, "values", values.get()));
+            case "" -> Resource.json(revision, () -> Json.copyOf(members).with("values", values.get()));
             case "properties" ->
                 new Resource(revision, Response.TEXT, () -> ConfigFormat.PROPERTIES.render(values.get()));
             case "yaml" -> new Resource(revision, "application/yaml", () -> ConfigFormat.YAML.render(values.get()));
             case "json" -> new Resource(revision, Response.JSON, () -> ConfigFormat.JSON.render(values.get()));
             default ->
                 throw new IllegalArgumentException("format must be properties, yaml or json, was "
-                        + Query.quoted(call.query().require("format")));
+                        + JsonObject.quoted(call.query().require("format")));
         };
     }
 
@@ -134,17 +128,12 @@ final class Reads {
             }
             Namespace values = state.namespace(name);
             Namespace rules = state.namespace(SystemNamespaces.schema(name));
-            listed.add(Json.object(
-                    "namespace",
-                    name,
-                    "keys",
-                    values.size(),
-                    "sealed",
-                    Shapes.onlyIf(state.seals().covers(name)),
-                    "values",
-                    hasContents ? values.toMap() : null,
-                    "rules",
-                    hasContents ? rules.toMap() : null));
+            listed.add(Json.object()
+                    .with("namespace", name)
+                    .with("keys", values.size())
+                    .flag("sealed", state.seals().covers(name))
+                    .with("values", hasContents ? values.toMap() : null)
+                    .with("rules", hasContents ? rules.toMap() : null));
             bytes += hasContents ? values.bytes() + rules.bytes() : 0;
             last = name;
         }

@@ -3,6 +3,7 @@ package dev.confab.internal.api;
 import dev.confab.Rollout;
 import dev.confab.RolloutControl;
 import dev.confab.access.Right;
+import dev.confab.history.Comparison;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
@@ -12,7 +13,6 @@ import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.RolloutCommands;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
-import dev.confab.model.Condition;
 import dev.confab.model.Outcome;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.Evidence;
@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, starts and steers rollouts. */
@@ -68,15 +67,11 @@ final class RolloutOperations {
                 call.confab().rollout(readable(call).id()).evidence().join();
         Map<String, Long> wellMillis = new TreeMap<>();
         evidence.well().forEach((node, time) -> wellMillis.put(node, time.toMillis()));
-        return Json.object(
-                "wellMillis",
-                wellMillis,
-                "unwell",
-                evidence.unwell(),
-                "pending",
-                evidence.pending(),
-                "silent",
-                evidence.silent());
+        return Json.object()
+                .with("wellMillis", wellMillis)
+                .with("unwell", evidence.unwell())
+                .with("pending", evidence.pending())
+                .with("silent", evidence.silent());
     }
 
     static Map<String, ?> start(Call call) {
@@ -86,32 +81,32 @@ final class RolloutOperations {
         Map<String, JsonObject> named = body.objectsByName("namespaces");
         named.forEach((namespace, changes) -> {
             changes.only("values").textsOrNulls("values").forEach((key, value) -> {
-                write.needs(Right.WRITE, namespace);
+                write.requireRight(Right.WRITE, namespace);
                 var unused = value == null ? rollout.remove(namespace, key) : rollout.put(namespace, key, value);
             });
             call.requireReadable(namespace);
         });
         Optional<Long> revision = Conditions.of(call).revision();
-        Supplier<List<Condition>> conditions = () -> revision.map(seen -> Imports.conditions(
-                        call, write, List.copyOf(named.keySet()), List.copyOf(write.namespaces()), seen))
-                .orElse(List.of());
-        conditions.get().forEach(condition -> rollout.ifRevision(condition.namespace(), revision.orElseThrow()));
+        revision.ifPresent(seen -> write.conditions(named.keySet(), write.namespaces(), seen)
+                .forEach(condition -> rollout.ifRevision(condition.namespace(), seen)));
         RolloutPreview preview = rollout.preview();
         Map<String, Object> answer = write.isDryRun()
-                ? write.tried(preview.failure().map(Problem::of), preview.changes())
-                : started(call, rollout, conditions);
-        return write.withRollouts(Shapes.with(answer, "plan", preview.plan()), other -> false);
+                ? write.dryRunAnswer(preview.failure().map(Problem::of), preview.changes())
+                : started(
+                        call, rollout, () -> revision.ifPresent(seen -> write.requireUnchanged(named.keySet(), seen)));
+        return write.withRollouts(Json.copyOf(answer).with("plan", preview.plan()), other -> false);
     }
 
-    private static Map<String, Object> started(Call call, Rollout rollout, Supplier<List<Condition>> conditions) {
+    /** The library reports a failed condition like any other refusal of a rollout, so the conditions are checked again then. */
+    private static Map<String, Object> started(Call call, Rollout rollout, Runnable requireConditions) {
         try {
             String id = rollout.start().join();
-            call.advance();
+            call.refreshWithoutTokenCheck();
             return Json.object("id", id, "position", call.position());
         } catch (CompletionException e) {
             if (e.getCause() instanceof RolloutException) {
-                call.advance();
-                var unused = conditions.get(); // throws if one of them is the cause
+                call.refreshWithoutTokenCheck();
+                requireConditions.run();
             }
             throw e;
         }
@@ -130,7 +125,7 @@ final class RolloutOperations {
     static Map<String, ?> control(Call call) {
         RolloutRecord record = readable(call);
         Write write = new Write(call);
-        record.namespaces().forEach(namespace -> write.needs(Right.WRITE, namespace));
+        record.namespaces().forEach(namespace -> write.requireRight(Right.WRITE, namespace));
         Conditions.of(call).requireNone();
         RolloutControl rollout = call.author().rollout(record.id());
         String action = call.query().part("action");
@@ -141,10 +136,10 @@ final class RolloutOperations {
             case "promote" -> rollout.promote();
             case "abort" -> rollout.abort();
             default ->
-                throw new IllegalArgumentException(
-                        "the action must be pause, resume, advance, promote or abort, was " + Query.quoted(action));
+                throw new IllegalArgumentException("the action must be pause, resume, advance, promote or abort, was "
+                        + JsonObject.quoted(action));
         };
-        return write.committed(outcome.join());
+        return write.answer(outcome.join());
     }
 
     /** Ids are easy to guess, so a denial does not name the namespace. */
@@ -168,36 +163,29 @@ final class RolloutOperations {
         List<Map<String, Object>> differences = rollout.namespaces().stream()
                 .filter(namespace -> call.mayRead(namespace)
                         && Rollouts.findOpen(state, rollout.id()).isPresent())
-                .map(namespace ->
-                        Shapes.difference(state, namespace, RolloutStatuses.changes(state, namespace, rollout.id())))
+                .map(namespace -> candidates(state, namespace, rollout.id()))
                 .toList();
-        return Shapes.with(
-                Shapes.notice(call, rollout),
-                "phase",
-                rollout.phase(),
-                "step",
-                rollout.step(),
-                "steps",
-                rollout.steps(),
-                "labels",
-                rollout.audience().labels(),
-                "observationMillis",
-                rollout.observation().toMillis(),
-                "started",
-                rollout.started(),
-                "reason",
-                rollout.reason(),
-                "revision",
-                rollout.revision(),
-                "note",
-                readsAll ? rollout.note() : "",
-                "summary",
-                readsAll ? rollout.toString() : "rollout " + rollout.id() + ", " + rollout.progress(),
-                "differences",
-                differences,
-                "nodes",
-                rollout.nodes(),
-                "otherNodes",
-                readsAll ? rollout.otherNodes() : Map.of());
+        return Json.copyOf(SharedJson.notice(call, rollout))
+                .with("phase", rollout.phase())
+                .with("step", rollout.step())
+                .with("steps", rollout.steps())
+                .with("labels", rollout.audience().labels())
+                .with("observationMillis", rollout.observation().toMillis())
+                .with("started", rollout.started())
+                .with("reason", rollout.reason())
+                .with("revision", rollout.revision())
+                .with("note", readsAll ? rollout.note() : "")
+                .with("summary", readsAll ? rollout.toString() : "rollout " + rollout.id() + ", " + rollout.progress())
+                .with("differences", differences)
+                .with("nodes", rollout.nodes())
+                .with("otherNodes", readsAll ? rollout.otherNodes() : Map.of());
+    }
+
+    /** A copy of a comparison is not sealed, so the answer has the stored texts. */
+    private static Map<String, Object> candidates(State state, String namespace, String id) {
+        Comparison stored = RolloutStatuses.changes(state, namespace, id);
+        Comparison copy =
+                new Comparison(stored.from(), stored.to(), stored.added(), stored.changed(), stored.removed());
+        return Json.copyOf(SharedJson.difference(state, namespace, copy)).flag("sealed", stored.isSealed());
     }
 }

@@ -30,7 +30,7 @@ record Route(
         WITH_BODY
     }
 
-    /** Returns a route whose handler decides when it has something to say. */
+    /** Returns a route whose handler may wait for a change. */
     static Route waiting(String path, String parameters, Function<Call, Poll> handler) {
         return of("GET " + path, parameters + " wait", Kind.MEMORY, handler);
     }

@@ -13,29 +13,30 @@ final class Routes {
     static final String CALLER = "/v1/caller";
 
     private static final String WRITE = "because as";
-    private static final String TRIED = WRITE + " dryRun";
+    private static final String WRITE_OR_DRY_RUN = WRITE + " dryRun";
 
     static final List<Route> ALL = List.of(
             Route.json("GET " + CALLER, "", MEMORY, NodeOperations::caller),
             Route.json("GET /v1/head", "sync history", BLOCKING, NodeOperations::head),
             Route.json("GET /v1/status", "wait", BLOCKING, StatusOperation::status),
-            Route.json("GET /v1/adoption", "revision wait", BLOCKING, NodeOperations::adoption),
+            Route.json("GET /v1/adoption", "revision wait", BLOCKING, AdoptionOperation::adoption),
             Route.tagged("/v1/sealing", "", MEMORY, NodeOperations::sealing),
             Route.waiting("/v1/keys/{namespace}/{key}", "format", Reads::key),
-            Route.json("PUT /v1/keys/{namespace}/{key}", TRIED + " expiresAfter", WITH_BODY, Transactions::put),
-            Route.json("DELETE /v1/keys/{namespace}/{key}", TRIED, BLOCKING, Transactions::remove),
-            Route.json("POST /v1/transactions", TRIED, WITH_BODY, Transactions::commit),
+            Route.json(
+                    "PUT /v1/keys/{namespace}/{key}", WRITE_OR_DRY_RUN + " expiresAfter", WITH_BODY, Transactions::put),
+            Route.json("DELETE /v1/keys/{namespace}/{key}", WRITE_OR_DRY_RUN, BLOCKING, Transactions::remove),
+            Route.json("POST /v1/transactions", WRITE_OR_DRY_RUN, WITH_BODY, Transactions::commit),
             Route.tagged("/v1/namespaces", "in contents after", MEMORY, Reads::namespaces),
-            Route.json("PATCH /v1/namespaces", TRIED, WITH_BODY, Imports::patch),
+            Route.json("PATCH /v1/namespaces", WRITE_OR_DRY_RUN, WITH_BODY, Imports::patch),
             Route.waiting("/v1/namespaces/{namespace}", "format", Reads::namespace),
             Route.json(
                     "PUT /v1/namespaces/{namespace}",
-                    TRIED,
+                    WRITE_OR_DRY_RUN,
                     WITH_BODY,
                     call -> Imports.write(call, ImportMode.REPLACE)),
             Route.json(
                     "PATCH /v1/namespaces/{namespace}",
-                    TRIED,
+                    WRITE_OR_DRY_RUN,
                     WITH_BODY,
                     call -> Imports.write(call, ImportMode.MERGE)),
             Route.waiting("/v1/layers/{namespace}", "format without", LayerReads::values),
@@ -44,25 +45,25 @@ final class Routes {
             Route.tagged("/v1/history", "last upTo", BLOCKING, HistoryOperations::audit),
             Route.tagged("/v1/history/{namespace}", "key last upTo", BLOCKING, HistoryOperations::history),
             Route.tagged("/v1/differences/{namespace}", "from to with", BLOCKING, HistoryOperations::difference),
-            Route.json("POST /v1/rollbacks/{namespace}", TRIED, WITH_BODY, HistoryOperations::rollback),
+            Route.json("POST /v1/rollbacks/{namespace}", WRITE_OR_DRY_RUN, WITH_BODY, RollbackOperation::rollback),
             Route.tagged("/v1/labels/{namespace}", "", MEMORY, LabelOperations::list),
             Route.json("PUT /v1/labels/{namespace}", WRITE + " label revision move", BLOCKING, LabelOperations::set),
             Route.json("DELETE /v1/labels/{namespace}", WRITE + " label", BLOCKING, LabelOperations::remove),
             Route.tagged("/v1/schemas/{namespace}", "", BLOCKING, SchemaOperations::read),
             Route.json(
                     "PUT /v1/schemas/{namespace}",
-                    TRIED + " force",
+                    WRITE_OR_DRY_RUN + " force",
                     WITH_BODY,
                     call -> SchemaOperations.write(call, true)),
             Route.json(
                     "PATCH /v1/schemas/{namespace}",
-                    TRIED + " force",
+                    WRITE_OR_DRY_RUN + " force",
                     WITH_BODY,
                     call -> SchemaOperations.write(call, false)),
             Route.tagged("/v1/pending", "", MEMORY, PendingOperations::list),
             Route.json("DELETE /v1/pending/{pending}", WRITE, BLOCKING, PendingOperations::cancel),
             Route.json("GET /v1/rollouts", "open", MEMORY, RolloutOperations::list),
-            Route.json("POST /v1/rollouts", TRIED, WITH_BODY, RolloutOperations::start),
+            Route.json("POST /v1/rollouts", WRITE_OR_DRY_RUN, WITH_BODY, RolloutOperations::start),
             Route.waiting("/v1/rollouts/{id}", "", RolloutOperations::read),
             Route.json("GET /v1/rollouts/{id}/evidence", "", BLOCKING, RolloutOperations::evidence),
             Route.json("POST /v1/rollouts/{id}/actions/{action}", WRITE, BLOCKING, RolloutOperations::control));

@@ -30,15 +30,14 @@ final class SchemaOperations {
                 "rules",
                 rules,
                 "breaches",
-                Shapes.violations(call.author().schema(namespace).breaches()));
+                SharedJson.violations(call.author().schema(namespace).breaches()));
     }
 
     /** Sets the rules of the body, and removes those that are null in it. If it replaces, it also removes those that it does not name. */
     static Map<String, ?> write(Call call, boolean isReplacing) {
         String namespace = call.query().part("namespace");
-        JsonObject body = call.body("rules");
-        body.object("rules"); // a missing member must not remove all rules
-        Write write = new Write(call).needs(Right.SCHEMA, namespace);
+        JsonObject body = call.body("rules").requireObject("rules");
+        Write write = new Write(call).requireRight(Right.SCHEMA, namespace);
         long revision = Conditions.of(call).revision().orElseGet(() -> synced(call));
         Rule[] wanted = wanted(
                 isReplacing ? List.of() : call.state().schemaOf(namespace).rules(), body.textsOrNulls("rules"));
@@ -47,16 +46,16 @@ final class SchemaOperations {
         ConfigSchema schema = isForced ? checked.force() : checked;
         if (!write.isDryRun()) {
             SchemaChange change = schema.replace(wanted).join();
-            return Shapes.with(
-                    write.committed(change.outcome()),
-                    "breaches",
-                    isForced ? Shapes.violations(change.breaches()) : null);
+            return Json.copyOf(write.answer(change.outcome()))
+                    .with("breaches", isForced ? SharedJson.violations(change.breaches()) : null);
         }
         DryRun dryRun = schema.dryRunReplace(wanted);
-        return Shapes.with(
-                write.tried(dryRun),
-                "breaches",
-                isForced && dryRun.isAccepted() ? Shapes.violations(violations(checked.dryRunReplace(wanted))) : null);
+        return Json.copyOf(write.dryRunAnswer(dryRun))
+                .with(
+                        "breaches",
+                        isForced && dryRun.isAccepted()
+                                ? SharedJson.violations(violations(checked.dryRunReplace(wanted)))
+                                : null);
     }
 
     /** Returns the texts as they are stored; throws a {@link RuleSyntaxException} if one is no rule. */

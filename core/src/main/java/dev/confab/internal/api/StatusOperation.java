@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 
 /** Asks all nodes who votes and what is wrong. Their problems may quote any value, so it needs {@code READ} on everything. */
 final class StatusOperation {
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
-    private static final Duration WAIT_MAX = Duration.ofMinutes(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private StatusOperation() {}
 
     static Map<String, ?> status(Call call) {
         Confab confab = call.confab();
         call.requireReadable(Grant.EVERYTHING);
-        awaitWord(confab, call.query().duration("wait", WAIT_MAX).orElse(Duration.ofSeconds(1)));
+        awaitPeerHeads(
+                confab, call.query().duration("wait", ApiLimits.STATUS_WAIT_MAX).orElse(Duration.ofSeconds(1)));
         ClusterReport cluster = confab.inspect().join();
         PendingRestarts restarts = confab.pendingRestarts().join();
         Status status = confab.status();
@@ -48,25 +48,19 @@ final class StatusOperation {
                 .toList();
         Findings findings =
                 new Findings(status, cluster, restarts, isProtected ? unprotected : List.of(), isDiscovered);
-        Map<String, Object> json = Json.object(
-                "revision",
-                status.head().revision(),
-                "leader",
-                status.leader(),
-                "rules",
-                status.rules(),
-                "access",
-                mode.name().toLowerCase(Locale.ROOT),
-                "protected",
-                isProtected,
-                "unprotected",
-                unprotected,
-                "problem",
-                status.problem(),
-                "nodes",
-                NodeRow.of(nodes, cluster.voters()).stream()
-                        .map(node -> node.json(findings))
-                        .toList());
+        Map<String, Object> json = Json.object()
+                .with("revision", status.head().revision())
+                .with("leader", status.leader())
+                .with("rules", status.rules())
+                .with("access", mode.name().toLowerCase(Locale.ROOT))
+                .with("protected", isProtected)
+                .with("unprotected", unprotected)
+                .with("problem", status.problem())
+                .with(
+                        "nodes",
+                        NodeRow.of(nodes, cluster.voters()).stream()
+                                .map(node -> node.json(findings))
+                                .toList());
         json.putAll(findings.json());
         return json;
     }
@@ -87,7 +81,7 @@ final class StatusOperation {
     }
 
     /** Living nodes tell a newcomer how far they are within a second, as a rule. */
-    private static void awaitWord(Confab confab, Duration atMost) {
+    private static void awaitPeerHeads(Confab confab, Duration atMost) {
         long untilNanos = System.nanoTime() + atMost.toNanos();
         try {
             while (System.nanoTime() - untilNanos < 0
@@ -95,7 +89,7 @@ final class StatusOperation {
                             .anyMatch(node -> !isCommand(node)
                                     && !node.state().isGone()
                                     && node.head().isEmpty())) {
-                Thread.sleep(LOOK_AGAIN.toMillis());
+                Thread.sleep(POLL_INTERVAL.toMillis());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // shows what there is

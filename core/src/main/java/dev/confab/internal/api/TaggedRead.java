@@ -23,7 +23,7 @@ record TaggedRead(Call call, List<String> namespaces, Supplier<Optional<TaggedRe
      */
     record Resource(long revision, String contentType, Supplier<String> body) {
         static Resource json(long revision, Supplier<Map<String, ?>> json) {
-            return new Resource(revision, Response.JSON, () -> Json.write(json.get()) + "\n");
+            return new Resource(revision, Response.JSON, () -> Json.line(json.get()));
         }
     }
 

@@ -12,7 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** A file of bearer tokens, and one right that they have. Immutable. */
 public record TokenFile(String name, Path file, Right right, List<String> prefixes) {
@@ -42,13 +44,18 @@ public record TokenFile(String name, Path file, Right right, List<String> prefix
 
     /** Returns the tokens that the file has now, or throws an {@link IllegalStateException} that quotes none. Blocks on the disk. */
     List<String> read() {
-        List<String> tokens = text().lines()
-                .map(String::strip)
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+        List<String> lines = text().lines()
+                .map(line -> line.replaceFirst("(^|\\s)#.*", "").strip())
                 .toList();
-        if (tokens.isEmpty() || !tokens.stream().allMatch(TOKEN.asMatchPredicate())) {
+        OptionalInt bad = IntStream.range(0, lines.size())
+                .filter(i ->
+                        !lines.get(i).isEmpty() && !TOKEN.matcher(lines.get(i)).matches())
+                .findFirst();
+        List<String> tokens = lines.stream().filter(line -> !line.isEmpty()).toList();
+        if (tokens.isEmpty() || bad.isPresent()) {
             throw new IllegalStateException("the token file " + file + " must have a token of at least " + CHARS_MIN
-                    + " letters and digits on each line, but " + (tokens.isEmpty() ? "is empty" : "has something else")
+                    + " letters and digits on each line, but "
+                    + (bad.isPresent() ? "line " + (bad.getAsInt() + 1) + " has something else" : "is empty")
                     + "; make one with: openssl rand -hex 32");
         }
         return tokens;

@@ -31,7 +31,7 @@ final class Transactions {
     private static Map<String, ?> ofKey(Call call, KeyChange change) {
         String namespace = call.query().part("namespace");
         String key = NameRules.requireKey(call.query().part("key"));
-        Write write = new Write(call).sets(namespace, List.of(key));
+        Write write = new Write(call).requireWrite(namespace, List.of(key));
         Transaction transaction = change.apply(call.author().transaction(), namespace, key);
         Conditions.of(call)
                 .version(namespace, key)
@@ -62,7 +62,7 @@ final class Transactions {
     private static void addChange(JsonObject change, Transaction transaction, Write write) {
         String namespace = change.text("namespace");
         String key = change.text("key");
-        write.sets(namespace, List.of(key));
+        write.requireWrite(namespace, List.of(key));
         if (change.is("remove")) {
             change.only("namespace", "key", "remove");
             transaction.remove(namespace, key);

@@ -6,6 +6,8 @@ import dev.confab.history.Comparison;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.Condition;
+import dev.confab.model.Limit;
+import dev.confab.model.LimitExceededException;
 import dev.confab.model.Outcome;
 import dev.confab.model.VersionedValue;
 import dev.confab.rollout.RolloutPhase;
@@ -46,10 +48,13 @@ final class Write {
     /**
      * Checks that right in a namespace that it changes. A dry run needs only {@code READ}, and reports what is missing.
      *
-     * @throws Problem if the caller lacks it, and the voters would not deny it or must not be asked
+     * @throws Problem if it is missing, and either {@code READ} is missing too, or it is a real write that the voters do not check
      */
-    Write needs(Right right, String namespace) {
+    Write requireRight(Right right, String namespace) {
         keysByNamespace.computeIfAbsent(Call.namespace(namespace), absent -> new HashSet<>());
+        if (isDryRun) {
+            call.requireReadable(namespace);
+        }
         Optional<Problem> missing = call.caller().denial(call.state(), right, namespace);
         if (missing.isPresent()
                 && (!call.mayRead(namespace) || !(isDryRun || call.caller().isKnownToVoters()))) {
@@ -59,9 +64,9 @@ final class Write {
         return this;
     }
 
-    /** As {@link #needs} with {@code WRITE}, for keys that it names, whether they change or not. */
-    Write sets(String namespace, Collection<String> keys) {
-        needs(Right.WRITE, namespace);
+    /** As {@link #requireRight} with {@code WRITE}, for keys that it names, whether they change or not. */
+    Write requireWrite(String namespace, Collection<String> keys) {
+        requireRight(Right.WRITE, namespace);
         keysByNamespace.computeIfAbsent(namespace, absent -> new HashSet<>()).addAll(keys);
         return this;
     }
@@ -71,58 +76,95 @@ final class Write {
         return keysByNamespace.keySet();
     }
 
-    /** Makes the dry run or the write, whichever the call asks for. */
-    Map<String, Object> run(Supplier<DryRun> dryRun, Supplier<CompletableFuture<Outcome>> commit) {
-        return isDryRun ? tried(dryRun.get()) : committed(commit.get().join());
+    /** Throws the conflict if one of the namespaces has changed after that revision, as far as this node knows. */
+    void requireUnchanged(Collection<String> namespaces, long revision) {
+        for (String namespace : namespaces) {
+            long last = call.state().namespace(namespace).revision();
+            if (last > revision) {
+                throw conflict(new Outcome.Conflict(
+                        call.state().revision(), new Condition.Unchanged(namespace, revision), last));
+            }
+        }
     }
 
-    Map<String, Object> tried(DryRun dryRun) {
-        return tried(dryRun, dryRun.differences());
+    /**
+     * Returns the conditions that the named namespaces have not changed after that revision, and checks them here first. If a command cannot
+     * carry so many, those that it does not change are checked here alone, against all that was committed before.
+     */
+    List<Condition> conditions(Collection<String> named, Collection<String> changed, long revision) {
+        long max = call.state().settings().limits().max(Limit.TRANSACTION_CHANGES);
+        if (changed.size() > max) {
+            throw new LimitExceededException(
+                    Limit.TRANSACTION_CHANGES,
+                    max,
+                    changed.size(),
+                    "the list of changed namespaces and schemas",
+                    "split it, as with confab plan --in");
+        } else if (named.size() > max) {
+            call.confab().sync().join();
+            call.refresh();
+        }
+        requireUnchanged(named, revision);
+        return (named.size() > max ? changed : named)
+                .stream()
+                        .<Condition>map(namespace -> new Condition.Unchanged(namespace, revision))
+                        .toList();
+    }
+
+    /** Makes the dry run or the write, whichever the call asks for. */
+    Map<String, Object> run(Supplier<DryRun> dryRun, Supplier<CompletableFuture<Outcome>> commit) {
+        return isDryRun ? dryRunAnswer(dryRun.get()) : answer(commit.get().join());
+    }
+
+    Map<String, Object> dryRunAnswer(DryRun dryRun) {
+        return dryRunAnswer(dryRun, dryRun.differences());
     }
 
     /** Returns the answer to a dry run, with those differences by namespace. */
-    Map<String, Object> tried(DryRun dryRun, Map<String, Comparison> differences) {
+    Map<String, Object> dryRunAnswer(DryRun dryRun, Map<String, Comparison> differences) {
         Optional<Problem> refusal = dryRun.failure()
                 .map(Problem::of)
                 .or(() -> dryRun.outcome()
                         .filter(Outcome.Conflict.class::isInstance)
                         .map(outcome -> conflict((Outcome.Conflict) outcome)));
         return withRollouts(
-                tried(refusal, differences), rollout -> dryRun.abortedRollouts().contains(rollout.id()));
+                dryRunAnswer(refusal, differences),
+                rollout -> dryRun.abortedRollouts().contains(rollout.id()));
     }
 
     /** The position is from before the dry run, so a write with it in {@code If-Match} does what was shown, or nothing. */
-    Map<String, Object> tried(Optional<Problem> refusal, Map<String, Comparison> differences) {
-        return Json.object(
-                "accepted", refusal.isEmpty() && denial.isEmpty(),
-                "revision", call.state().revision(),
-                "position", call.position(),
-                "differences",
+    Map<String, Object> dryRunAnswer(Optional<Problem> refusal, Map<String, Comparison> differences) {
+        return Json.object()
+                .with("accepted", refusal.isEmpty() && denial.isEmpty())
+                .with("revision", call.state().revision())
+                .with("position", call.position())
+                .with(
+                        "differences",
                         differences.entrySet().stream()
                                 .filter(entry -> call.mayRead(SystemNamespaces.subject(entry.getKey())))
-                                .map(entry -> Shapes.difference(call.state(), entry.getKey(), entry.getValue()))
-                                .toList(),
-                "refusal", refusal.map(Problem::json),
-                "denial", denial.map(Problem::json),
-                "mayBeDenied", Shapes.onlyIf(call.caller().mayBeDenied(call.state())));
+                                .map(entry -> SharedJson.difference(call.state(), entry.getKey(), entry.getValue()))
+                                .toList())
+                .with("refusal", refusal.map(Problem::json))
+                .with("denial", denial.map(Problem::json))
+                .flag("mayBeDenied", call.caller().mayBeDenied(call.state()));
     }
 
     /** Returns the answer to a write that was decided, or throws its conflict. */
-    Map<String, Object> committed(Outcome outcome) {
+    Map<String, Object> answer(Outcome outcome) {
         if (outcome instanceof Outcome.Conflict conflict) {
             throw conflict(conflict);
         }
-        call.advance();
+        call.refreshWithoutTokenCheck();
         boolean isCommitted = outcome instanceof Outcome.Committed;
-        Map<String, Object> answer = Json.object(
-                "outcome",
-                isCommitted ? "committed" : "unchanged",
-                "revision",
-                outcome.revision(),
-                "position",
-                outcome instanceof Outcome.Committed committed ? committed.token() : call.position(outcome.revision()),
-                "setBy",
-                setBy(outcome));
+        Map<String, Object> answer = Json.object()
+                .with("outcome", isCommitted ? "committed" : "unchanged")
+                .with("revision", outcome.revision())
+                .with(
+                        "position",
+                        outcome instanceof Outcome.Committed committed
+                                ? committed.token()
+                                : call.position(outcome.revision()))
+                .with("setBy", setBy(outcome));
         return withRollouts(
                 answer,
                 rollout -> isCommitted
@@ -130,7 +172,7 @@ final class Write {
                         && rollout.revision() == outcome.revision());
     }
 
-    Problem conflict(Outcome.Conflict conflict) {
+    private Problem conflict(Outcome.Conflict conflict) {
         String namespace = SystemNamespaces.subject(conflict.failed().namespace());
         Optional<String> key =
                 conflict.failed() instanceof Condition.Version version ? Optional.of(version.key()) : Optional.empty();
@@ -139,15 +181,11 @@ final class Write {
         return new Problem(
                 Conditions.of(call).isGiven() ? Problem.Type.PRECONDITION_FAILED : Problem.Type.CONFLICT,
                 what + ", so nothing was written; read again, then decide",
-                Json.object(
-                        "revision",
-                        conflict.revision(),
-                        "namespace",
-                        namespace,
-                        "key",
-                        key,
-                        "actual",
-                        conflict.actual()));
+                Json.object()
+                        .with("revision", conflict.revision())
+                        .with("namespace", namespace)
+                        .with("key", key)
+                        .with("actual", conflict.actual()));
     }
 
     /** Its commit and the commits that set its keys, newest first: a repeated import changes nothing, and may still be rejected by a node. */
@@ -170,17 +208,18 @@ final class Write {
         List<RolloutStatus> concerned = call.confab().rollouts().stream()
                 .filter(rollout -> !Collections.disjoint(rollout.namespaces(), namespaces()))
                 .toList();
-        return Shapes.with(
-                answer,
-                "abortedRollouts",
-                concerned.stream()
-                        .filter(isAborted)
-                        .map(rollout -> Shapes.notice(call, rollout))
-                        .toList(),
-                "openRollouts",
-                concerned.stream()
-                        .filter(rollout -> rollout.phase().isOpen() && !isAborted.test(rollout))
-                        .map(rollout -> Shapes.notice(call, rollout))
-                        .toList());
+        return Json.copyOf(answer)
+                .with(
+                        "abortedRollouts",
+                        concerned.stream()
+                                .filter(isAborted)
+                                .map(rollout -> SharedJson.notice(call, rollout))
+                                .toList())
+                .with(
+                        "openRollouts",
+                        concerned.stream()
+                                .filter(rollout -> rollout.phase().isOpen() && !isAborted.test(rollout))
+                                .map(rollout -> SharedJson.notice(call, rollout))
+                                .toList());
     }
 }

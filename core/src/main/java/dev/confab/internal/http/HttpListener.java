@@ -58,7 +58,7 @@ public final class HttpListener {
                         channels.add(channel);
                         HttpHandler served = Objects.requireNonNull(handler);
                         if (tls != null) {
-                            channel.pipeline().addLast(new TlsGate(tls, served));
+                            channel.pipeline().addLast(new TlsDetector(tls, served));
                         }
                         channel.pipeline()
                                 .addLast(HttpMessages.codec())

@@ -3,9 +3,7 @@ package dev.confab.internal.json;
 import dev.confab.internal.text.Escapes;
 import java.util.Collection;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Maps, lists, texts, numbers and booleans as JSON on one line. */
@@ -16,16 +14,24 @@ public final class Json {
     private Json() {}
 
     /** Returns an object of names and values in turn; those that are null or an empty optional are left out. */
-    public static Map<String, Object> object(@Nullable Object... namesAndValues) {
-        Map<String, Object> members = new LinkedHashMap<>();
+    public static Members object(@Nullable Object... namesAndValues) {
+        Members members = new Members();
         for (int i = 0; i < namesAndValues.length; i += 2) {
-            Object value = namesAndValues[i + 1];
-            Object present = value instanceof Optional<?> optional ? optional.orElse(null) : value;
-            if (present != null) {
-                members.put(String.valueOf(namesAndValues[i]), present);
-            }
+            members.with(String.valueOf(namesAndValues[i]), namesAndValues[i + 1]);
         }
         return members;
+    }
+
+    /** Returns a new object with those members. */
+    public static Members copyOf(Map<String, ?> members) {
+        Members copy = new Members();
+        members.forEach(copy::with);
+        return copy;
+    }
+
+    /** As {@link #write}, with a line break at the end. */
+    public static String line(Object value) {
+        return write(value) + "\n";
     }
 
     public static String write(Object value) {

@@ -24,7 +24,23 @@ public final class JsonObject {
 
     /** Reads a text; a byte order mark before it is skipped. */
     public static JsonObject parse(String text) {
-        return asObject("the whole", JsonParser.parse(text.startsWith("\uFEFF") ? text.substring(1) : text));
+        return parse(text, Integer.MAX_VALUE);
+    }
+
+    /** As the other, and refuses a text with more values than that. */
+    public static JsonObject parse(String text, int valuesMax) {
+        return asObject("the whole", JsonParser.parse(text.startsWith("\uFEFF") ? text.substring(1) : text, valuesMax));
+    }
+
+    /** Returns those members as a client would read them. */
+    public static JsonObject of(Map<String, ?> members) {
+        return parse(Json.write(members));
+    }
+
+    /** Returns this, unless that member is not an object: a missing one must not pass for an empty one. */
+    public JsonObject requireObject(String name) {
+        asObject(name, members.get(name));
+        return this;
     }
 
     /** Returns this, unless it has another member than these: a mistyped one must not pass for a missing one. */
@@ -162,7 +178,8 @@ public final class JsonObject {
                 Escapes.line(Violation.abbreviated(name)) + " must be " + expected + ", was " + found);
     }
 
-    static String quoted(String name) {
+    /** Quotes the beginning of a text for a message. */
+    public static String quoted(String name) {
         return Escapes.json(Violation.abbreviated(name));
     }
 

@@ -12,10 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes maps, lists, strings, booleans and {@link Numeral}s of a text, by the grammar that voters use. Used once. */
 final class JsonParser implements JsonText.Listener {
-    /** How many values a text may have: each takes far more memory than the two characters that it needs. */
-    static final int VALUES_MAX = 4_000_000;
-
     private final String text;
+    private final int valuesMax;
     private final Deque<Consumer<@Nullable Object>> open = new ArrayDeque<>();
     private final List<@Nullable Object> root = new ArrayList<>();
     private String name = "";
@@ -29,14 +27,15 @@ final class JsonParser implements JsonText.Listener {
         }
     }
 
-    private JsonParser(String text) {
+    private JsonParser(String text, int valuesMax) {
+        this.valuesMax = valuesMax;
         this.text = text;
         open.push(root::add);
     }
 
     /** Throws an {@link IllegalArgumentException} that quotes no value if the text is no JSON. */
-    static @Nullable Object parse(String text) {
-        JsonParser parser = new JsonParser(text);
+    static @Nullable Object parse(String text, int valuesMax) {
+        JsonParser parser = new JsonParser(text, valuesMax);
         int fault = JsonText.read(text, parser);
         if (fault >= 0) {
             throw new IllegalArgumentException("expected JSON, found "
@@ -84,9 +83,9 @@ final class JsonParser implements JsonText.Listener {
     }
 
     private void add(@Nullable Object value) {
-        if (++values > VALUES_MAX) {
+        if (++values > valuesMax) {
             throw new IllegalArgumentException(
-                    "expected JSON with at most " + VALUES_MAX + " values, found more; split it");
+                    "expected JSON with at most " + valuesMax + " values, found more; split it");
         }
         open.element().accept(value);
     }

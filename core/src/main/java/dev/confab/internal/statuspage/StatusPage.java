@@ -1,6 +1,6 @@
 package dev.confab.internal.statuspage;
 
-import dev.confab.internal.http.HttpCodec;
+import dev.confab.internal.http.CodecDependency;
 import dev.confab.internal.node.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ public final class StatusPage implements AutoCloseable {
         if (options == null) {
             return new StatusPage(null);
         }
-        HttpCodec.require("statusPage(...)");
+        CodecDependency.require("statusPage(...)");
         return new StatusPage(PageServer.bind(options));
     }
 

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Checks and encrypts values for one sealed namespace in a process that has no node, as {@link SealedWrite} does on one. */
@@ -40,40 +41,46 @@ public final class ClientSealing {
         this.encryption = new Encryption(keyring);
     }
 
-    /**
-     * Returns the texts to send. A value that is stored already keeps its text, so that it counts as unchanged.
-     *
-     * @param values null for a key that is removed
-     * @throws InvalidValueException if the plaintext breaks a rule
-     */
+    /** Returns the texts to send, with null for a key that is removed. A value that is stored already keeps its text, so that it counts as unchanged. */
     public SortedMap<String, @Nullable String> seal(
             PublicSealKey sealTo, Map<String, ? extends @Nullable String> values) {
-        SealedChecks checks = new SealedChecks(
-                new SealedChecks.Subject(namespace, schema, stored, new TreeMap<>(values)),
-                encryption,
-                new RuleChecker(new RuleCache()));
-        Violations violations = new Violations();
-        checks.checkWritten();
-        checks.addTo(violations);
-        if (!violations.isEmpty()) {
-            throw new InvalidValueException(violations.listed(), violations.count());
-        }
         SortedMap<String, @Nullable String> texts = new TreeMap<>();
         values.forEach((key, value) -> texts.put(key, value == null ? null : text(sealTo, key, value)));
         return texts;
     }
 
+    /** Returns the rules that the plaintext breaks, if any. If the write replaces, it removes all other keys. */
+    public Optional<InvalidValueException> refusal(
+            Map<String, ? extends @Nullable String> values, boolean isReplacing) {
+        Map<String, @Nullable String> written = new TreeMap<>();
+        if (isReplacing) {
+            stored.keys().forEach(key -> written.put(key, null));
+        }
+        written.putAll(values);
+        Violations violations = check(written, SealedChecks::checkWritten);
+        return violations.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new InvalidValueException(violations.listed(), violations.count()));
+    }
+
     /** Returns what the stored values break, as far as the keys open them. */
     public List<Violation> breaches() {
+        return check(Map.of(), checks -> {
+                    checks.checkRequired();
+                    checks.checkPresent(schema.rules(), Spellings.ALL);
+                })
+                .listed();
+    }
+
+    private Violations check(Map<String, @Nullable String> written, Consumer<SealedChecks> run) {
         SealedChecks checks = new SealedChecks(
-                new SealedChecks.Subject(namespace, schema, stored, new TreeMap<>()),
+                new SealedChecks.Subject(namespace, schema, stored, written),
                 encryption,
                 new RuleChecker(new RuleCache()));
         Violations violations = new Violations();
-        checks.checkRequired();
-        checks.checkPresent(schema.rules(), Spellings.ALL);
+        run.accept(checks);
         checks.addTo(violations);
-        return violations.listed();
+        return violations;
     }
 
     /** What only begins like a sealed text goes as it is, so that the node refuses it. */

@@ -42,7 +42,7 @@ final class ApiOptionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"T", "T\r\n", "\uFEFFT\n", "\n \tT \n\n", "# für die Pipeline\rT\r"})
+    @ValueSource(strings = {"T", "T # ci", "T\r\n", "\uFEFFT\n", "\n \tT \n\n", "# für die Pipeline\rT\r"})
     void shouldReadATokenFileAsEditorsSaveIt(String text) throws IOException {
         for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
             assertThat(read(text.replace("T", ADMIN).getBytes(charset))).containsExactly(ADMIN);
@@ -50,7 +50,7 @@ final class ApiOptionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "# T", "aaaa", "\"T\"", "Bearer T", "ci=T", "T # ci"})
+    @ValueSource(strings = {"", "# T", "aaaa", "\"T\"", "Bearer T", "ci=T", "T#ci"})
     void shouldRefuseAnotherFileWithoutQuotingIt(String text) {
         assertThatThrownBy(() -> read(text.replace("T", ADMIN).getBytes(UTF_8)))
                 .hasMessageContaining("openssl rand")

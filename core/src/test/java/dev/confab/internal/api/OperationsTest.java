@@ -72,6 +72,7 @@ final class OperationsTest extends SharedCluster {
 
         assertThat(unused).isEmpty();
         admin.send("GET nothing").is("404 not-found");
+        admin.send("PUT keys/prod//all/a 1").is("400 bad-request");
         admin.send("GET rollouts/none").is("404 not-found");
         admin.send("POST caller").is("405 method-not-allowed");
     }

@@ -49,7 +49,7 @@ final class WaitsTest extends SharedCluster {
                 Address.parse("127.0.0.1:" + TestCluster.freePorts(1).get(0)),
                 new HttpLimits(PATIENCE, PATIENCE, PATIENCE, 10, 10),
                 null);
-        listener.serve(new Gate(served.node, node, tokens, operations));
+        listener.serve(new Authenticator(served.node, node, tokens, operations));
         client = new ApiClient(listener.port(), ADMIN);
     }
 

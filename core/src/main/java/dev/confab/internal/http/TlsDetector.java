@@ -13,14 +13,14 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 
 /** Starts TLS on a connection, or tells a client that began without it what to do. Confined to the server's thread. */
-final class TlsGate extends ByteToMessageDecoder {
+final class TlsDetector extends ByteToMessageDecoder {
     /** The first byte of a record with a handshake message (RFC 8446, section 5.1). */
     private static final int HANDSHAKE = 22;
 
     private final Supplier<SSLEngine> engines;
     private final HttpHandler handler;
 
-    TlsGate(Supplier<SSLEngine> engines, HttpHandler handler) {
+    TlsDetector(Supplier<SSLEngine> engines, HttpHandler handler) {
         this.engines = engines;
         this.handler = handler;
     }

@@ -7,26 +7,44 @@ import dev.confab.internal.write.ClientSealing;
 import dev.confab.sealing.PublicSealKey;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster as the commands see it: the operations of the API, and what several commands ask of them. Confined to the command's thread. */
-final class Cluster {
+final class ClusterClient {
     private final Endpoint endpoint;
     private final ConfabCommand program;
     private @Nullable Map<String, PublicSealKey> seals;
+    private boolean hasSaidThatKeysNeedAMember;
 
     /** The stored values and rules of a namespace. */
     record Contents(boolean isSealed, Map<String, String> values, Map<String, String> rules) {
         static final Contents NONE = new Contents(false, Map.of(), Map.of());
     }
 
-    Cluster(Endpoint endpoint, ConfabCommand program) {
+    /**
+     * Values as they are sent.
+     *
+     * @param refusal what their plaintext breaks, which the node cannot see
+     */
+    record Outgoing(Map<String, ? extends @Nullable String> values, Optional<Problem> refusal) {
+        /** Throws the refusal, unless the values are only for a dry run, which reports it. */
+        Map<String, ? extends @Nullable String> checked(boolean isDryRun) {
+            if (refusal.isPresent() && !isDryRun) {
+                throw refusal.get();
+            }
+            return values;
+        }
+    }
+
+    ClusterClient(Endpoint endpoint, ConfabCommand program) {
         this.endpoint = endpoint;
         this.program = program;
     }
@@ -39,14 +57,8 @@ final class Cluster {
     /** Returns the answer, or throws it if it is a {@link Problem}. */
     Response exchange(ApiRequest request) {
         Response response = endpoint.send(request);
-        if (member().isEmpty()
-                && !request.method().equals("GET")
-                && response.text().contains("with unseal(...) and that key")) {
-            program.warn(
-                    "this needs stored values decrypted, which the HTTP API never does; --key-file helps only as a member, with --seeds");
-        }
         if (response.status() >= 400) {
-            throw Problem.read(JsonObject.parse(response.text()));
+            throw explained(Problem.read(JsonObject.parse(response.text())));
         }
         return response;
     }
@@ -70,7 +82,7 @@ final class Cluster {
     /** Makes a write in those namespaces. A conflict is an outcome. */
     Written write(ApiRequest request, Collection<String> namespaces) {
         try {
-            return Written.of(namespaces, send(request));
+            return new Written(namespaces, send(request));
         } catch (Problem e) {
             if (!Written.isConflict(e)) {
                 throw e;
@@ -80,7 +92,40 @@ final class Cluster {
     }
 
     JsonObject dryRun(ApiRequest write) {
-        return send(write.with("dryRun", true));
+        JsonObject answer = send(write.with("dryRun", true));
+        answer.findObject("refusal").map(Problem::read).ifPresent(this::explained);
+        return answer;
+    }
+
+    private Problem explained(Problem problem) {
+        if (member().isEmpty() && Failure.needsKey(problem) && !hasSaidThatKeysNeedAMember) {
+            hasSaidThatKeysNeedAMember = true;
+            program.warn(
+                    "this needs stored values decrypted, which the HTTP API never does; --key-file helps only as a member, with --seeds");
+        }
+        return problem;
+    }
+
+    /** Waits until the node has all that was committed; throws a {@link Problem} without a leader. */
+    void sync() {
+        send(ApiRequest.get("head").with("sync", true));
+    }
+
+    List<JsonObject> openRollouts() {
+        return send(ApiRequest.get("rollouts").with("open", true)).objects("rollouts");
+    }
+
+    List<JsonObject> pending() {
+        return send(ApiRequest.get("pending")).objects("pending");
+    }
+
+    /** The temporary values, each with its {@code namespace} and {@code key}. */
+    Stream<JsonObject> temporaryValues() {
+        return pending().stream().filter(pending -> pending.has("key"));
+    }
+
+    Map<String, String> rules(String namespace) {
+        return send(ApiRequest.inNamespace("GET", "schemas", namespace)).textsByName("rules");
     }
 
     JsonObject head() {
@@ -89,8 +134,8 @@ final class Cluster {
 
     /** Whether the namespace has had no key so far. If the user may not read it, the command's own request will say so. */
     boolean isUnknown(String namespace) {
-        Response response =
-                endpoint.send(ApiRequest.in("GET", "namespaces", namespace).withHeader("if-none-match", "*"));
+        Response response = endpoint.send(
+                ApiRequest.inNamespace("GET", "namespaces", namespace).withHeader("if-none-match", "*"));
         return response.status() == 404;
     }
 
@@ -116,7 +161,7 @@ final class Cluster {
 
     /** The stored values of a namespace, sorted; none if it is unknown. */
     NavigableMap<String, String> values(String namespace) {
-        return find(ApiRequest.in("GET", "namespaces", namespace))
+        return find(ApiRequest.inNamespace("GET", "namespaces", namespace))
                 .map(answer -> answer.textsByName("values"))
                 .orElseGet(TreeMap::new);
     }
@@ -157,18 +202,26 @@ final class Cluster {
     /**
      * Returns the texts to write for those values. The plaintext of a sealed namespace never leaves this process: a member's node encrypts it, and
      * otherwise this does.
+     *
+     * @param isReplacing whether the write removes all other keys
      */
-    Map<String, ? extends @Nullable String> toSend(String namespace, Map<String, ? extends @Nullable String> values) {
+    Outgoing sealIfNeeded(String namespace, Map<String, ? extends @Nullable String> values, boolean isReplacing) {
         Optional<PublicSealKey> key = member().isPresent() ? Optional.empty() : sealKey(namespace);
-        return key.isEmpty() ? values : sealing(namespace).seal(key.get(), values);
+        if (key.isEmpty()) {
+            return new Outgoing(values, Optional.empty());
+        }
+        ClientSealing sealing = sealing(namespace);
+        return new Outgoing(
+                sealing.seal(key.get(), values),
+                sealing.refusal(values, isReplacing).map(Problem::of));
     }
 
-    /** Returns what checks the plaintext of a sealed namespace with the user's keys. */
+    /** Returns a checker of the namespace's plaintext, with the user's keys. */
     ClientSealing sealing(String namespace) {
         return new ClientSealing(
                 namespace,
                 values(namespace),
-                send(ApiRequest.in("GET", "schemas", namespace)).textsByName("rules"),
+                rules(namespace),
                 program.keyFiles().keys().values());
     }
 }

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /** Runs the user's command that prints a token, and runs it again shortly before a JWT expires. Thread-safe. */
-final class TokenCommand implements Supplier<String> {
+final class ShellTokenSupplier implements Supplier<String> {
     /** It may open a browser and wait for a login. */
     static final Duration TIME_MAX = Duration.ofMinutes(2);
 
@@ -34,7 +34,7 @@ final class TokenCommand implements Supplier<String> {
     private String token = "";
     private Instant renewAt = Instant.MIN;
 
-    TokenCommand(String command, InstantSource clock) {
+    ShellTokenSupplier(String command, InstantSource clock) {
         this.command = command;
         this.clock = clock;
     }

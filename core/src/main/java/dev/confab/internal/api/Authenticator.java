@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds out from its bearer token who sent a request, and passes it on to the {@link Operations}. Thread-safe. */
-record Gate(Confab confab, Node node, FileTokens tokens, Operations operations) implements HttpHandler {
+record Authenticator(Confab confab, Node node, FileTokens tokens, Operations operations) implements HttpHandler {
     private static final Pattern BEARER = Pattern.compile("(?i)Bearer +(\\S+)");
 
     @Override

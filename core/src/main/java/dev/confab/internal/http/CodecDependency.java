@@ -1,8 +1,8 @@
 package dev.confab.internal.http;
 
 /** Says what is missing before a class that needs Netty's HTTP codec is loaded. */
-public final class HttpCodec {
-    private HttpCodec() {}
+public final class CodecDependency {
+    private CodecDependency() {}
 
     /** Throws an {@link IllegalStateException} that names the option if {@code netty-codec-http} cannot be loaded. */
     public static void require(String option) {

@@ -5,15 +5,15 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** What became of one key. Immutable. */
-record KeyStep(String key, Optional<String> before, Optional<String> after) {
-    static KeyStep of(JsonObject change) {
-        return new KeyStep(change.text("key"), change.findText("before"), change.findText("after"));
+record ValueChange(String key, Optional<String> before, Optional<String> after) {
+    static ValueChange of(JsonObject change) {
+        return new ValueChange(change.text("key"), change.findText("before"), change.findText("after"));
     }
 
     /** Returns this with the plaintext of the values that the user's keys open. */
-    KeyStep opened(String namespace, Secrets secrets, ConfabCommand program) {
+    ValueChange opened(String namespace, Secrets secrets, ConfabCommand program) {
         UnaryOperator<String> open =
                 stored -> secrets.isSealed(stored) ? program.keyFiles().open(namespace, key, stored) : stored;
-        return new KeyStep(key, before.map(open), after.map(open));
+        return new ValueChange(key, before.map(open), after.map(open));
     }
 }

@@ -1,0 +1,83 @@
+package dev.confab.internal.api;
+
+import dev.confab.access.Grant;
+import dev.confab.history.HistoryRange;
+import dev.confab.internal.json.Json;
+import dev.confab.rollout.Adoption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/** Asks all nodes whether they have applied some revisions. */
+final class AdoptionOperation {
+    private AdoptionOperation() {}
+
+    /** Combines the answers about several revisions; for each node the worst one counts. */
+    static Map<String, ?> adoption(Call call) {
+        Duration time =
+                call.query().duration("wait", ApiLimits.ADOPTION_WAIT_MAX).orElse(Duration.ofSeconds(1));
+        SortedSet<String> applied = new TreeSet<>();
+        Map<String, String> rejecting = new TreeMap<>();
+        SortedSet<String> pending = new TreeSet<>();
+        SortedSet<String> silent = new TreeSet<>();
+        for (CompletableFuture<Adoption> asked : revisions(call).stream()
+                .map(revision -> call.confab().awaitApplied(revision, 1, time))
+                .toList()) {
+            Adoption adoption = asked.join();
+            boolean showsReasons = adoption.rejecting().isEmpty() || mayReadCommit(call, adoption.revision());
+            applied.addAll(adoption.applied());
+            adoption.rejecting()
+                    .forEach((node, reason) -> rejecting.putIfAbsent(
+                            node,
+                            showsReasons
+                                    ? reason
+                                    : "the reason needs READ on all that revision " + adoption.revision()
+                                            + " changed"));
+            pending.addAll(adoption.pending());
+            silent.addAll(adoption.silent());
+        }
+        pending.removeAll(rejecting.keySet());
+        silent.removeIf(node -> rejecting.containsKey(node) || pending.contains(node));
+        applied.removeIf(node -> rejecting.containsKey(node) || pending.contains(node) || silent.contains(node));
+        return Json.object()
+                .with("applied", applied)
+                .with("rejecting", rejecting)
+                .with("pending", pending)
+                .with("silent", silent)
+                .with(
+                        "restarts",
+                        call.confab().pendingRestarts().join().keys().stream()
+                                .filter(key -> call.mayRead(key.namespace()))
+                                .map(key -> Json.object()
+                                        .with("node", key.node())
+                                        .with("namespace", key.namespace())
+                                        .with("key", key.key())
+                                        .with("bean", key.bean()))
+                                .toList());
+    }
+
+    private static List<Long> revisions(Call call) {
+        List<String> texts = call.query().all("revision");
+        if (texts.isEmpty() || texts.size() > Write.REVISIONS_MAX) {
+            throw new IllegalArgumentException(
+                    "the parameter revision must be given 1 to " + Write.REVISIONS_MAX + " times, was " + texts.size());
+        }
+        return texts.stream().map(text -> Query.number("revision", text)).toList();
+    }
+
+    private static boolean mayReadCommit(Call call, long revision) {
+        if (call.mayRead(Grant.EVERYTHING) || !call.node().history().isOn()) {
+            return call.mayRead(Grant.EVERYTHING);
+        }
+        return call.confab().audit(HistoryRange.last(1).upTo(revision)).entries().stream()
+                .anyMatch(entry -> entry.isCommitted()
+                        && entry.revision() == revision
+                        && entry.changes().stream()
+                                .allMatch(change ->
+                                        change.namespace().isEmpty() || HistoryOperations.mayRead(call, change)));
+    }
+}

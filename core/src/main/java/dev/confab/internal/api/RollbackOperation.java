@@ -1,0 +1,56 @@
+package dev.confab.internal.api;
+
+import dev.confab.Rollback;
+import dev.confab.access.Right;
+import dev.confab.history.Comparison;
+import dev.confab.internal.json.JsonObject;
+import dev.confab.model.Outcome;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Rolls a namespace back, or some of its keys. */
+final class RollbackOperation {
+    private RollbackOperation() {}
+
+    static Map<String, ?> rollback(Call call) {
+        String namespace = call.query().part("namespace");
+        JsonObject body = call.body("to", "keys", "withRules");
+        Write write = new Write(call).requireRight(Right.WRITE, namespace);
+        Rollback rollback = call.author().rollback();
+        Conditions.of(call).revision().ifPresent(rollback::ifRevision);
+        rollback.to(HistoryOperations.revision(call, namespace, body.text("to")));
+        if (body.has("keys")) { // an empty list must not mean all
+            rollback.keys(namespace, body.texts("keys").toArray(String[]::new));
+        } else {
+            rollback.namespace(namespace);
+        }
+        if (body.is("withRules")) {
+            write.requireRight(body.has("keys") ? Right.WRITE : Right.SCHEMA, namespace);
+            rollback.withRules();
+        }
+        if (write.isDryRun()) {
+            return write.dryRunAnswer(
+                    rollback.dryRun(), byNamespace(rollback.preview().differences()));
+        }
+        Outcome outcome = rollback.commit().join();
+        return write.requireWrite(
+                        namespace,
+                        body.has("keys")
+                                ? body.texts("keys")
+                                : call.node()
+                                        .replica()
+                                        .state()
+                                        .namespace(namespace)
+                                        .keys())
+                .answer(outcome);
+    }
+
+    /** Each is from {@code namespace@revision}. */
+    private static Map<String, Comparison> byNamespace(List<Comparison> differences) {
+        Map<String, Comparison> named = new LinkedHashMap<>();
+        differences.forEach(each ->
+                named.put(each.from().substring(0, each.from().lastIndexOf('@')), each));
+        return named;
+    }
+}
