@@ -354,6 +354,8 @@
                 <goal>test</goal>
               </goals>
               <configuration>
+                <!-- Their code is seldom hot, so the optimizing compiler would only take a core from them. -->
+                <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
                 <groups>${confab.tests.cluster}</groups>
                 <excludedGroups>soak</excludedGroups>
               </configuration>

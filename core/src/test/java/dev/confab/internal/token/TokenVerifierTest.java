@@ -140,7 +140,7 @@ final class TokenVerifierTest {
         assertThat(caller("exp", now + 0.5)).isEqualTo(ALICE);
         assertThat(refusal("exp", now - 30))
                 .isEqualTo(
-                        "the token expired at 2029-12-31T23:59:30Z, and the leader's clock shows 2030-01-01T00:00:00Z; get a new one");
+                        "the token expired at 2029-12-31T23:59:30Z, and the node's clock shows 2030-01-01T00:00:00Z; get a new one");
     }
 
     @Test
