@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The claims of a token (RFC 7519, 4.1). Each check throws an {@link InvalidTokenException}; none proves who wrote them. Immutable. */
 final class Claims {
 
-    /** How far the clocks of the provider and the leader may differ. */
+    /** How far the clocks of the provider and this node may differ. */
     static final Duration CLOCK_SKEW = Duration.ofSeconds(30);
 
     /** OpenID Connect allows a subject 255 ASCII characters. */
@@ -51,14 +51,13 @@ final class Claims {
     Instant requireValidAt(Instant now) {
         Instant expiry = time("expiry", "exp");
         Instant validUntil = expiry.plus(CLOCK_SKEW);
-        String leaderTime = ", and the node's clock shows " + now.truncatedTo(ChronoUnit.SECONDS);
+        String clock = ", and the node's clock shows " + now.truncatedTo(ChronoUnit.SECONDS);
         if (!now.isBefore(validUntil)) {
-            throw new InvalidTokenException("the token expired at " + expiry + leaderTime + "; get a new one");
+            throw new InvalidTokenException("the token expired at " + expiry + clock + "; get a new one");
         }
         Instant start = claims.get("nbf") == null ? now : time("start", "nbf");
         if (now.plus(CLOCK_SKEW).isBefore(start)) {
-            throw new InvalidTokenException(
-                    "the token is not valid before " + start + leaderTime + "; check both clocks");
+            throw new InvalidTokenException("the token is not valid before " + start + clock + "; check both clocks");
         }
         return validUntil;
     }
