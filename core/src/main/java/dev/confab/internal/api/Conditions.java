@@ -71,7 +71,7 @@ record Conditions(Call call, Optional<String> ifMatch, Optional<String> ifNoneMa
                 call.confab().sync().join();
             }
             tags(header)
-                    .max(Comparator.comparing(call::isOfThisEpoch).thenComparing(Token::revision))
+                    .max(Comparator.comparing(call::isOfThisEpoch).thenComparingLong(Token::revision))
                     .ifPresent(tag -> call.whenAtLeast(tag).join());
             call.refresh();
             return call.state()

@@ -73,7 +73,7 @@ public final class LocalAddresses {
                         .map(ip -> ip.getHostAddress().replaceFirst("%.*", ""))); // a scope means nothing to others
     }
 
-    /** @throws IllegalArgumentException if the name is unknown */
+    /** Throws an {@link IllegalArgumentException} if the name is unknown. */
     public static InetAddress resolve(Address listen) {
         try {
             return InetAddress.getByName(listen.host());
