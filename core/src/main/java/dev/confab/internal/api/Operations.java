@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
-/** Runs the operation that a request names, for a caller who is known. Reads from memory never queue behind writes. Thread-safe. */
+/** Runs the operation that a request names, for a caller who is known. Reads from memory, reads that block, and writes never queue behind each other. Thread-safe. */
 final class Operations {
-    /** How many operations may block at a time, as writes do without a quorum, and how many may queue behind them. */
+    /** How many writes may block at a time, as they do without a quorum, and how many may queue behind them. Reads have as many. */
     static final int BLOCKING_MAX = 32;
 
     static final int QUEUED_MAX = 256;
@@ -32,7 +32,8 @@ final class Operations {
     private final Call.Scope scope;
     private final Waits waits;
     private final Workers reads = new Workers("confab-http-api-reads", 2, Waits.WAITS_MAX);
-    private final Workers blocking = new Workers("confab-http-api-writes", BLOCKING_MAX, QUEUED_MAX);
+    private final Workers blockingReads = new Workers("confab-http-api-blocking-reads", BLOCKING_MAX, QUEUED_MAX);
+    private final Workers writes = new Workers("confab-http-api-writes", BLOCKING_MAX, QUEUED_MAX);
     private final InFlight inFlight = new InFlight();
 
     Operations(Confab confab, Node node, int waitsMax) {
@@ -94,8 +95,14 @@ final class Operations {
         }
         return route.kind() == Route.Kind.MEMORY && ready.isDone()
                 ? ready.thenCompose(done -> run(route, call))
-                : ready.thenComposeAsync(
-                        done -> run(route, call), route.kind() == Route.Kind.MEMORY ? reads : blocking);
+                : ready.thenComposeAsync(done -> run(route, call), workersOf(route));
+    }
+
+    private Workers workersOf(Route route) {
+        if (route.kind() == Route.Kind.MEMORY) {
+            return reads;
+        }
+        return route.method().equals("GET") ? blockingReads : writes;
     }
 
     private CompletableFuture<Response> run(Route route, Call call) {
@@ -120,6 +127,7 @@ final class Operations {
             log.debug("closing while operations are under way", e);
         }
         reads.close();
-        blocking.close();
+        blockingReads.close();
+        writes.close();
     }
 }

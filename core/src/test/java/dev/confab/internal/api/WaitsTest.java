@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +48,7 @@ final class WaitsTest extends SharedCluster {
         listener = HttpListener.bind(
                 "test",
                 Address.parse("127.0.0.1:" + TestCluster.freePorts(1).get(0)),
-                new HttpLimits(PATIENCE, PATIENCE, PATIENCE, 10, 10),
+                new HttpLimits(PATIENCE, PATIENCE, PATIENCE, 1000, 1000),
                 null);
         listener.serve(new Authenticator(served.node, node, tokens, operations));
         client = new ApiClient(listener.port(), ADMIN);
@@ -132,6 +133,17 @@ final class WaitsTest extends SharedCluster {
             client.send(brief).is("503 unavailable");
         }
         await().atMost(PATIENCE).untilAsserted(() -> client.send(brief).is("404 not-found"));
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldWriteWhileReadsTakeAllTheirThreads() {
+        CompletableFuture<?>[] reads = Stream.generate(() -> client.start("GET adoption?revision=999999&wait=10s"))
+                .limit(Operations.BLOCKING_MAX + Operations.QUEUED_MAX + 1)
+                .toArray(CompletableFuture<?>[]::new);
+        ((Answer) CompletableFuture.anyOf(reads).join()).is("503 unavailable");
+
+        client.send("PUT keys/prod/crowded/a 1").is("200");
     }
 
     @Test
