@@ -58,7 +58,7 @@ public final class HttpApi {
      * @param file has one random token of at least 32 characters on each line, as {@code openssl rand -hex 32} prints it. A change counts
      *     within a second
      * @param right {@link Right#READ}, {@link Right#WRITE} or {@link Right#SCHEMA}
-     * @param prefixes the namespaces in and below which it has that right, or {@link Grant#EVERYTHING}
+     * @param prefixes the namespaces in and below which it has that right, or {@link dev.confab.access.Grant#EVERYTHING}
      * @throws IllegalArgumentException if an argument is not as described, or the file has another name already
      */
     public HttpApi token(String name, Path file, Right right, String... prefixes) {

@@ -53,15 +53,11 @@ record PlanFile(String position, Map<String, JsonObject> namespaces, List<String
     void write(Path file) {
         ConfigFile.replace(
                 file,
-                (Json.line(Json.object(
-                                "confabPlan",
-                                FORMAT,
-                                "position",
-                                position,
-                                "namespaces",
-                                namespaces,
-                                "rollouts",
-                                rollouts)))
+                Json.line(Json.object()
+                                .with("confabPlan", FORMAT)
+                                .with("position", position)
+                                .with("namespaces", namespaces)
+                                .with("rollouts", rollouts))
                         .getBytes(UTF_8));
     }
 

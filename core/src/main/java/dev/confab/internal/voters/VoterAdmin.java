@@ -1,13 +1,16 @@
 package dev.confab.internal.voters;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.local.PendingFutures;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.write.Requester;
 import dev.confab.internal.write.Writer;
+import dev.confab.model.NoQuorumException;
 import dev.confab.model.Outcome;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * What operators ask of the voters: other voters, another leader, newer rules. Waits until it is known who leads, and asks that node.
@@ -54,8 +57,7 @@ public final class VoterAdmin {
         if (rulesUpgrade.isDone()) {
             return CompletableFuture.completedFuture(null);
         }
-        return pendingFutures.of(sync(deadline)
-                .thenCompose(before -> rulesUpgrade.ask(by))
+        return pendingFutures.of(askLeader(() -> rulesUpgrade.ask(by), deadline)
                 .thenCompose(done -> sync(deadline))
                 .thenApply(after -> null));
     }
@@ -66,7 +68,19 @@ public final class VoterAdmin {
     }
 
     private CompletableFuture<Void> ask(VoterChangeRequest request, Requester by, Duration deadline) {
-        return pendingFutures.of(sync(deadline).thenCompose(outcome -> changes.ask(request, by.token())));
+        return pendingFutures.of(askLeader(() -> changes.ask(request, by.token()), deadline));
+    }
+
+    /**
+     * A sync finds the leader. A voter whose log opens just then forgets it until the next heartbeat, for which a second sync waits; the
+     * question was not carried out in that case.
+     */
+    private CompletableFuture<Void> askLeader(Supplier<CompletableFuture<Void>> question, Duration deadline) {
+        return sync(deadline)
+                .thenCompose(found -> question.get()
+                        .exceptionallyCompose(failure -> Failures.unwrap(failure) instanceof NoQuorumException
+                                ? sync(deadline).thenCompose(again -> question.get())
+                                : CompletableFuture.failedFuture(failure)));
     }
 
     private CompletableFuture<Outcome> sync(Duration deadline) {
