@@ -271,7 +271,7 @@ public final class ConfigMap extends ConfigView {
 
     /** What {@link #importValues} would do, by what this node has now, its rules included. Asks nobody and writes nothing. */
     public DryRun dryRunImport(Map<String, String> values, ImportMode mode) {
-        return context.dryRun(new NamespaceImport(node, name, mode, values).command());
+        return context.dryRun(new NamespaceImport(node, name, mode, values).dryRunCommand());
     }
 
     /** All keys and their stable values as the text of a file, in that format; reading it again gives the same map. Sealed values stay sealed. */

@@ -77,12 +77,12 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
                 (key, value) -> encryption.isStored(state, namespace, key, value));
     }
 
-    /** The command for the namespace as this node sees it now. */
-    Command command() {
-        return command(1);
+    /** The command for a dry run. It has no condition: the write tries again after a conflict. */
+    Command dryRunCommand() {
+        return new Command.Assign(List.of(), command(1).assignments());
     }
 
-    private Command command(int looks) {
+    private Command.Assign command(int looks) {
         return mode == ImportMode.REPLACE
                 ? Command.Assign.of(namespace, mode, values)
                 : merge(namespace, node.replica().state().namespace(namespace), values, looks);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.ConfigMap;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.model.ImportMode;
+import dev.confab.model.Outcome;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.ClassTemplate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -133,12 +135,16 @@ final class ApprovalTest {
         });
 
         // when
+        boolean isAnyDryRunInConflict = IntStream.range(0, 5_000)
+                .anyMatch(i ->
+                        map.dryRunImport(BEFORE, ImportMode.MERGE).outcome().orElseThrow() instanceof Outcome.Conflict);
         Ended oneKey = shop.run("import", map.name(), file());
         Ended replaced = shop.run("import", map.name(), file(), "--replace", "--yes");
         isOver.set(true);
         writer.join();
 
         // then
+        assertThat(isAnyDryRunInConflict).isFalse();
         assertThat(oneKey.exitCode()).as(oneKey.err()).isZero();
         assertThat(replaced.exitCode()).as(replaced.err()).isZero();
     }
