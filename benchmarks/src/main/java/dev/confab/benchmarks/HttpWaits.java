@@ -97,6 +97,7 @@ final class HttpWaits implements Harness {
         private final List<SocketChannel> channels = new ArrayList<>();
         private final ByteBuffer buffer = ByteBuffer.allocateDirect(4096);
 
+        @SuppressWarnings("UnnecessaryStringBuilder") // the attachment collects an answer
         Clients(String address, int count) throws IOException {
             for (int i = 0; i < count; i++) {
                 SocketChannel channel = SocketChannel.open(new InetSocketAddress(
