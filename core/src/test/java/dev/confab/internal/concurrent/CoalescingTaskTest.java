@@ -1,6 +1,7 @@
 package dev.confab.internal.concurrent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -197,9 +198,7 @@ class CoalescingTaskTest {
                     .start();
         }
         assertThat(done.await(20, TimeUnit.SECONDS)).isTrue();
-        CountDownLatch shown = new CountDownLatch(1);
-        busy.afterNext().thenRun(shown::countDown);
-        assertThat(shown.await(20, TimeUnit.SECONDS)).isTrue();
+        await().atMost(20, TimeUnit.SECONDS).until(() -> !busy.isBusy());
         pool.shutdown();
         assertThat(pool.awaitTermination(20, TimeUnit.SECONDS)).isTrue();
         assertThat(overlaps).hasValue(0);
