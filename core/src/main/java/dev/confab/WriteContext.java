@@ -62,7 +62,8 @@ record WriteContext(
 
     /** For an operation of the HTTP API, which checks rights itself. */
     WriteContext forCall(boolean usesKeys) {
-        return new WriteContext(node, author, reason, deadline, credential, usesKeys ? keyring : Keyring.EMPTY, false);
+        return new WriteContext(
+                node, author, reason, deadline, credential, usesKeys ? keyring : keyring.locked(), false);
     }
 
     /** For one write or preview. */

@@ -12,34 +12,46 @@ import java.util.stream.Stream;
 /** The private keys of a node, each for a prefix. Immutable. */
 public final class Keyring {
 
-    public static final Keyring EMPTY = new Keyring(List.of());
+    public static final Keyring EMPTY = new Keyring(List.of(), List.of());
 
     private final List<Entry> entries;
+    private final List<String> prefixes;
 
     private record Entry(String prefix, SealKey key) {}
 
-    private Keyring(List<Entry> entries) {
+    private Keyring(List<Entry> entries, List<String> prefixes) {
         this.entries = entries;
+        this.prefixes = prefixes;
     }
 
     /** Returns these keys and that one. */
     public Keyring with(String prefix, SealKey key) {
-        return new Keyring(Stream.concat(entries.stream(), Stream.of(new Entry(Prefixes.require(prefix), key)))
-                .toList());
+        Entry entry = new Entry(Prefixes.require(prefix), key);
+        return new Keyring(
+                Stream.concat(entries.stream(), Stream.of(entry)).toList(),
+                Stream.concat(prefixes.stream(), Stream.of(entry.prefix()))
+                        .distinct()
+                        .sorted()
+                        .toList());
+    }
+
+    /** Returns one that decrypts nothing, but still {@linkplain #covers covers} these prefixes, so that no plaintext is sent there. */
+    public Keyring locked() {
+        return new Keyring(List.of(), prefixes);
     }
 
     public boolean isEmpty() {
-        return entries.isEmpty();
+        return prefixes.isEmpty();
     }
 
     /** The prefixes for which it has a key, sorted. */
     public List<String> prefixes() {
-        return entries.stream().map(Entry::prefix).distinct().sorted().toList();
+        return prefixes;
     }
 
     /** Whether it has any key for that namespace, which need not be sealed yet. */
     public boolean covers(String namespace) {
-        return !entries.isEmpty() && keysFor(namespace).findAny().isPresent();
+        return !isEmpty() && prefixes.stream().anyMatch(prefix -> Prefixes.covers(prefix, namespace));
     }
 
     /** Whether this node must send no plaintext there: the namespace is sealed, or a key says that it will be. */

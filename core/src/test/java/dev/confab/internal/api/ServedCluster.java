@@ -18,7 +18,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 
-/** One voter, and a follower that serves the API. That has the private key of {@code secret}, and grants on {@code prod} and {@code secret}. */
+/** One voter, and a follower that serves the API. That has private keys for {@code secret} and {@code prod/not-sealed-yet}, and grants on {@code prod} and {@code secret}. */
 final class ServedCluster implements AutoCloseable {
     static final String ADMIN = "a".repeat(32);
     static final String TEAM = "t".repeat(32);
@@ -53,6 +53,7 @@ final class ServedCluster implements AutoCloseable {
                         "gateway",
                         options -> options.tls(TestAuthority.tls("gateway").voters(VOTER))
                                 .unseal("secret", key.key())
+                                .unseal("prod/not-sealed-yet", key.key())
                                 .httpApi(api))
                 .awaitReady(TestCluster.PATIENCE);
     }
