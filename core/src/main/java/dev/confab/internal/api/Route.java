@@ -47,13 +47,13 @@ record Route(
 
     /** As {@link #json}, for an answer that changes only with the node's position, which is its ETag. */
     static Route tagged(String path, String parameters, Kind kind, Function<Call, Map<String, ?>> handler) {
-        return of(
-                "GET " + path,
-                parameters,
-                kind,
-                call -> isLast -> Objects.requireNonNullElseGet(
-                        Conditions.of(call).answerWithoutBody(call.position()),
-                        () -> Conditions.tagged(Call.ok(handler.apply(call)), call.position())));
+        return of("GET " + path, parameters, kind, call -> isLast -> {
+            Map<String, ?> json =
+                    handler.apply(call); // a denial or an error comes before the conditions: RFC 9110, section 13.2.1
+            return Objects.requireNonNullElseGet(
+                    Conditions.of(call).answerWithoutBody(call.position()),
+                    () -> Conditions.tagged(Call.ok(json), call.position()));
+        });
     }
 
     private static Route of(String line, String parameters, Kind kind, Function<Call, Poll> handler) {

@@ -124,6 +124,42 @@ final class AccessTest extends SharedCluster {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "origins/NS",
+                "history/NS",
+                "differences/prod/team?with=NS",
+                "labels/NS",
+                "schemas/NS",
+                "keys/NS/a",
+                "namespaces/NS",
+                "layers/NS"
+            })
+    void shouldDenyAReadWhateverItsConditions(String path) {
+        String read = "GET " + path.replace("NS", "prod/other");
+
+        served.team.send(read, "If-None-Match", "*").is("403 denied");
+        served.team.send(read, "If-Match", "other").is("403 denied");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "PUT keys/NS/a PLAIN",
+                "PUT namespaces/NS {'values':{'a':'PLAIN'}}",
+                "PATCH namespaces {'namespaces':{'NS':{'values':{'a':'PLAIN'}}}}",
+                "POST transactions {'changes':[{'namespace':'NS','key':'a','value':'PLAIN'}],'effectiveAt':'TOMORROW'}",
+                "POST rollouts {'namespaces':{'NS':{'values':{'a':'PLAIN'}}},'steps':[1]}"
+            })
+    void shouldStoreNoPlaintextUnderAPrefixThatItsNodeExpectsToBeSealed(String request) {
+
+        Answer answer = admin.send(request.replace("NS", "prod/not-sealed-yet")
+                .replace("TOMORROW", Instant.now().plusSeconds(86_400).toString()));
+
+        assertThat(answer.is("409 refused").text()).contains("would be stored as plaintext");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
                 "POST transactions?dryRun=true {'changes':[{'namespace':'NS','key':'a','value':'GUESS'}],'onlyIfChanged':true}",
                 "POST transactions {'changes':[{'namespace':'NS','key':'a','value':'GUESS'}],'onlyIfChanged':true}",
                 "PUT namespaces/NS {'values':{'a':'GUESS'}}",
