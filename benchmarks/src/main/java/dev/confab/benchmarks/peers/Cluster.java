@@ -61,8 +61,8 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Starts a follower, with the disk that an earlier one at that address has left. Returns its seconds from main to ready. */
-    double join(String address) throws IOException, InterruptedException {
-        followers.add(launch(address));
+    double join(String address, String... jvmOptions) throws IOException, InterruptedException {
+        followers.add(launch(address, jvmOptions));
         return awaitReady(follower());
     }
 
@@ -78,11 +78,11 @@ final class Cluster implements AutoCloseable {
         return member.ask("ready " + keys)[0] / 1e9;
     }
 
-    private MemberProcess launch(String address) throws IOException {
+    private MemberProcess launch(String address, String... jvmOptions) throws IOException {
         String directory = workspace.directory(address.replace(':', '-')).toString();
         List<String> arguments = new ArrayList<>(List.of(address, String.join(",", addresses), directory));
         arguments.addAll(moreArguments);
-        return workspace.start(contender, arguments);
+        return workspace.start(contender, List.of(jvmOptions), arguments);
     }
 
     List<MemberProcess> voters() {

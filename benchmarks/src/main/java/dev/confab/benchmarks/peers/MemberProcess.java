@@ -143,6 +143,15 @@ final class MemberProcess {
         kill();
     }
 
+    /** Leaves the cluster gracefully, and waits until the JVM has ended by itself. */
+    void exit() throws InterruptedException {
+        ask("close");
+        commands.close();
+        if (!process.waitFor(ANSWER_MAX.toSeconds(), TimeUnit.SECONDS)) {
+            throw new IllegalStateException("no exit in " + ANSWER_MAX.toSeconds() + " s");
+        }
+    }
+
     void kill() {
         if (process.isAlive()) {
             family().forEach(ProcessHandle::destroyForcibly);

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ImmutableEnumChecker") // Target is immutable.
 enum Row {
     JOIN(Group.START, "a new follower joins 1,000 keys, from `main` to ready, s", atMost(0.6, BASELINE)),
+    JOIN_SHARED(Group.START, "a join with class data sharing, s", null),
     JOIN_TLS(Group.START, "a join with TLS, s", atMost(0.6, BASELINE)),
     RESTART(Group.START, "a follower restarts from its disk, s", atMost(0.6, BASELINE)),
     RESTART_TLS(Group.START, "a restart with TLS, s", atMost(0.6, BASELINE)),
@@ -71,7 +72,8 @@ enum Row {
             case BUILD, BASELINE -> null;
             case JGROUPS_RAFT ->
                 switch (this) {
-                    case JOIN -> "A learner, which the leader updates once a second by default (`resend_interval`).";
+                    case JOIN, JOIN_SHARED ->
+                        "A learner, which the leader updates once a second by default (`resend_interval`).";
                     case FOLLOWER_TIME -> "Not measured: its learners do not get each commit at once by default.";
                     case GET, GET_RATIO -> "The benchmark's own `ConcurrentHashMap`.";
                     default -> ofJGroups();
@@ -85,7 +87,7 @@ enum Row {
                 };
             case ETCD ->
                 switch (this) {
-                    case JOIN -> "A client that reads all keys.";
+                    case JOIN, JOIN_SHARED -> "A client that reads all keys.";
                     case JOIN_TLS, RESTART_TLS -> NO_TLS;
                     case RESTART -> NO_DISK;
                     case PUT, RATE, FIRST_PUT, TENTH_PUT, EARLY_PROPAGATION, WARM_PROPAGATION ->

@@ -17,6 +17,7 @@ final class Starts {
     static void measure(Bench bench, Map<Contender, Cluster> clusters) throws InterruptedException {
         bench.startMissing(Group.START, clusters);
         bench.eachRun(Group.START, clusters, cluster -> measure(bench, cluster, Row.JOIN, Row.RESTART));
+        bench.eachRun(Group.START, clusters, cluster -> measureWithSharedClasses(bench, cluster));
     }
 
     static void measureWithTls(Bench bench) throws InterruptedException {
@@ -42,6 +43,20 @@ final class Starts {
             bench.table().add(row, cluster.contender(), cluster.join(address));
             cluster.follower().leave();
         }
+    }
+
+    /** An earlier join writes the archive as its JVM exits. {@code -Xshare:on} fails if that cannot be used. */
+    private static void measureWithSharedClasses(Bench bench, Cluster cluster)
+            throws IOException, InterruptedException {
+        Path archive = bench.workspace().directory(cluster.contender() + ".jsa");
+        if (!Files.exists(archive)) {
+            cluster.join(bench.workspace().freeAddress(), "-XX:ArchiveClassesAtExit=" + archive);
+            cluster.follower().exit();
+        }
+        double seconds =
+                cluster.join(bench.workspace().freeAddress(), "-Xshare:on", "-XX:SharedArchiveFile=" + archive);
+        bench.table().add(Row.JOIN_SHARED, cluster.contender(), seconds);
+        cluster.follower().leave();
     }
 
     /** One certificate for all members, in PKCS #12 files. */

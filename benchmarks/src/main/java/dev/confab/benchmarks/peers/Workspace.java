@@ -63,8 +63,9 @@ final class Workspace implements AutoCloseable {
         }
     }
 
-    /** Starts a JVM that has no options but its class path. */
-    synchronized MemberProcess start(Contender contender, List<String> arguments) throws IOException {
+    /** Starts a JVM that has no options but these and its class path. */
+    synchronized MemberProcess start(Contender contender, List<String> jvmOptions, List<String> arguments)
+            throws IOException {
         if (isClosed) {
             throw new IllegalStateException("interrupted");
         }
@@ -72,7 +73,9 @@ final class Workspace implements AutoCloseable {
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        List<String> command = new ArrayList<>(List.of(java, "-cp", classPath, contender.mainClass()));
+        List<String> command = new ArrayList<>(List.of(java));
+        command.addAll(jvmOptions);
+        command.addAll(List.of("-cp", classPath, contender.mainClass()));
         command.addAll(arguments);
         MemberProcess process = new MemberProcess(new ProcessBuilder(command)
                 .directory(home.toFile())
