@@ -26,6 +26,7 @@ final class HistoryFromPeersTest {
     Path home;
 
     @Test
+    @Tag("slow")
     void shouldTellWhatWasBeforeItCameAndAfterARestartToo() {
         try (TestCluster cluster = TestCluster.of(home, 3).startAll()) {
             // given

@@ -21,6 +21,7 @@ final class NoVoterTest {
 
     /** Proves that a node that never votes brings a new one in, with all that it has, and that this takes no ten seconds. */
     @Test
+    @Tag("slow")
     void shouldTakeItsStateFromAPlainNodeWhenNoVoterLives() {
         try (TestCluster cluster = TestCluster.of(home, 3).startAll()) {
             Confab plain = cluster.join("plain");

@@ -55,6 +55,7 @@ final class ReleasedRulesTest {
     /** Whoever is asked, the leader asks all voters, and names those that do not answer. */
     @Test
     @SuppressWarnings("try") // one is closed in the middle
+    @Tag("slow")
     void shouldUpgradeTheRulesOnlyWhileAllVotersAreThere() throws IOException {
         ConfabOptions first = ReleasedData.options(new ReleasedFiles("0.1.0").unpackData(home));
         try (Confab one = Confab.start(first).awaitReady(TestCluster.PATIENCE)) {

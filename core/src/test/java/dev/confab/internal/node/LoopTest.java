@@ -28,6 +28,7 @@ class LoopTest {
     Path home;
 
     @Test
+    @Tag("slow")
     void shouldNotTouchTheDiskWhileAGroupIsFoundedAndANodeBecomesAVoter() throws IOException {
         try (Recording recording = new Recording()) {
             DISK.forEach(event ->

@@ -42,6 +42,7 @@ final class SlowDiskTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldWriteIfAForceOutlastsTheDefaultTimeoutsButNotTheElectionTimeout() {
         VoterGroup group = new VoterGroup(home, 3, 1, Set.of());
         try (FaultScenario scenario = new FaultScenario(group, new Random(1))) {

@@ -109,7 +109,7 @@ final class ActiveSettingsTest {
         put("limit", 2);
         run();
         // then
-        for (int i = 0; i < all.size(); i++) {
+        for (int i = all.size() - 1; i >= 0; i--) { // from the oldest, each read would put the next one to rest
             assertThat(all.get(i).get()).isEqualTo(2 * i);
         }
         assertThat(hub.kept().size()).isLessThanOrEqualTo(SettingHub.SETTINGS_MAX + 1);

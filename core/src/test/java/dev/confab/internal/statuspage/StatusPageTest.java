@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -189,6 +190,8 @@ final class StatusPageTest {
     }
 
     @Test
+    @Tag("cluster")
+    @Tag("slow")
     void shouldNameOtherNodesThatDoNotTakeAValue() {
         ConfabOptions options = ConfabOptions.builder()
                 .node("guest")
