@@ -72,10 +72,13 @@ final class WarmPuts {
         cluster.listen();
         int spans = Math.min(size.warmUpSpansMax() / 4, FOLLOWER_SPANS_MAX);
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos((long) spans * size.spanMillis());
+        // With send_commits_immediately, each answer causes more messages while a voter lags, so a burst overflows
+        // jgroups-raft's queue.
+        int burst = cluster.contender() == Contender.JGROUPS_RAFT ? 1 : BURST;
         do {
-            cluster.propagate(BURST, 1);
+            cluster.propagate(burst, 1);
             if (hasFollower(cluster)) {
-                cluster.awaitFollower(BURST);
+                cluster.awaitFollower(burst);
             }
         } while (System.nanoTime() - endNanos < 0);
     }
