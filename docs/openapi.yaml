@@ -645,11 +645,12 @@ components:
       placement: {type: string, description: The two lists above as a sentence.},
       unprotected: {$ref: '#/components/schemas/Texts'}, problem: {type: string, description: Of this node.}, voters: {$ref: '#/components/schemas/Texts'},
       problems: {$ref: '#/components/schemas/Texts', description: 'Of the cluster, the worst first; empty if all is well.'},
+      problemCodes: {$ref: '#/components/schemas/Texts', description: 'The kind of each of the problems, such as no-leader.'},
       notes: {$ref: '#/components/schemas/Texts'},
       nodes: {type: array, items: {type: object, additionalProperties: false, required: [node, role, state, address, labels], properties: {
         node: {type: string}, role: {enum: [leader, voter, follower]}, state: {type: string, description: 'Such as alive, left or silent.'},
         revision: {$ref: '#/components/schemas/Revision'}, behind: {type: integer, description: In revisions.}, heardMillisAgo: {type: integer},
         address: {type: string}, certificate: {type: string}, labels: {$ref: '#/components/schemas/TextsByName'}, problem: {type: string},
         pendingRestarts: {type: array, items: {$ref: '#/components/schemas/Restart', unevaluatedProperties: false}}, rejectedValueCount: {type: integer},
-        rejectedValues: {type: array, items: {type: object, additionalProperties: false, required: [setting, key, revision, author, reason], properties: {
+        rejectedValues: {type: array, items: {type: object, additionalProperties: false, required: [setting, key, revision, reason], properties: {
           setting: {type: string}, key: {type: string}, revision: {$ref: '#/components/schemas/Revision'}, author: {type: string}, reason: {type: string}}}}}}}}}

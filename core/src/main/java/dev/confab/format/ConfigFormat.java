@@ -2,7 +2,6 @@ package dev.confab.format;
 
 import dev.confab.internal.format.Document;
 import dev.confab.internal.format.JsonReader;
-import dev.confab.internal.format.JsonWriter;
 import dev.confab.internal.format.ProfileExpression;
 import dev.confab.internal.format.ProfileFilter;
 import dev.confab.internal.format.PropertiesReader;
@@ -14,6 +13,7 @@ import dev.confab.internal.format.Unflattener;
 import dev.confab.internal.format.ValueReplacer;
 import dev.confab.internal.format.YamlReader;
 import dev.confab.internal.format.YamlWriter;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.MissingCode;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ public enum ConfigFormat {
 
         @Override
         String write(SortedMap<String, String> map) {
-            return JsonWriter.write(Unflattener.nest(map));
+            return Json.indented(Unflattener.nest(map).toMap());
         }
     };
 

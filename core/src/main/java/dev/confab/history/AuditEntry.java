@@ -1,10 +1,11 @@
 package dev.confab.history;
 
 import dev.confab.internal.history.ComparisonText;
-import dev.confab.internal.history.JsonStrings;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.SecretNames;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -49,30 +50,22 @@ public record AuditEntry(
 
     /** As {@link #toJson()}, with the values of those keys hidden. */
     public String toJson(Predicate<String> isSecret) {
-        StringBuilder line = new StringBuilder("{\"outcome\":\"")
-                .append(isCommitted() ? "committed" : "refused")
-                .append("\",\"revision\":")
-                .append(revision);
-        JsonStrings.field(line, "time", time.toString());
-        JsonStrings.field(line, "author", author);
-        JsonStrings.field(line, "node", node);
-        JsonStrings.field(line, "reason", reason);
-        JsonStrings.field(line, "refusal", refusal.orElse(null));
-        line.append(",\"changes\":[");
-        for (int i = 0; i < changes.size(); i++) {
-            line.append(i == 0 ? "" : ",");
-            append(line, changes.get(i), isSecret);
-        }
-        return line.append("]}").toString();
+        return Json.write(Json.object(
+                        "outcome", isCommitted() ? "committed" : "refused", "revision", revision, "time", time)
+                .with("author", author)
+                .with("node", node)
+                .with("reason", reason)
+                .with("refusal", refusal)
+                .with(
+                        "changes",
+                        changes.stream().map(change -> json(change, isSecret)).toList()));
     }
 
-    private static void append(StringBuilder line, AuditChange change, Predicate<String> isSecret) {
-        line.append("{\"what\":\"").append(change.what()).append('"');
-        JsonStrings.field(line, "namespace", change.namespace());
-        JsonStrings.field(line, "key", change.key().isEmpty() ? null : change.key());
-        JsonStrings.field(line, "before", shown(change, change.before(), isSecret));
-        JsonStrings.field(line, "after", shown(change, change.after(), isSecret));
-        line.append('}');
+    private static Map<String, Object> json(AuditChange change, Predicate<String> isSecret) {
+        return Json.object("what", change.what(), "namespace", change.namespace())
+                .with("key", change.key().isEmpty() ? null : change.key())
+                .with("before", shown(change, change.before(), isSecret))
+                .with("after", shown(change, change.after(), isSecret));
     }
 
     private static @Nullable String shown(AuditChange change, Optional<String> value, Predicate<String> isSecret) {

@@ -38,6 +38,6 @@ final class AccessCommand extends MemberCommand {
                 .toList();
         return Report.done(
                 GrantTexts.line(mode) + "\n" + GrantTexts.table(grants),
-                Json.object("mode", GrantTexts.name(mode), "grants", GrantTexts.json(grants)));
+                Json.object("mode", GrantTexts.name(mode), "grants", grants));
     }
 }

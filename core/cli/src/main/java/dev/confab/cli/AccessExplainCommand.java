@@ -49,8 +49,8 @@ final class AccessExplainCommand extends MemberCommand {
                         "mode", GrantTexts.name(permission.mode()),
                         "right", permission.right(),
                         "voter", permission.isVoter(),
-                        "grants", GrantTexts.json(permission.grants()),
-                        "groupGrants", GrantTexts.json(permission.groupGrants())));
+                        "grants", permission.grants(),
+                        "groupGrants", permission.groupGrants()));
     }
 
     static void warnIfVotersAreUnknown(ConfabCommand program, String principal) {

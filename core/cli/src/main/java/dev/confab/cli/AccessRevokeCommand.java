@@ -54,8 +54,8 @@ final class AccessRevokeCommand extends AdminCommand {
                 .with(
                         notes(revocation, left),
                         Json.object(
-                                "remaining", GrantTexts.json(revocation.remaining()),
-                                "groupGrants", GrantTexts.json(left.groupGrants()),
+                                "remaining", revocation.remaining(),
+                                "groupGrants", left.groupGrants(),
                                 "pending",
                                         revocation.pending().stream()
                                                 .map(Pending::id)

@@ -42,6 +42,6 @@ final class AccessWhoamiCommand extends AdminCommand {
                         "voter",
                         isVoter,
                         "grants",
-                        GrantTexts.json(grants)));
+                        grants));
     }
 }

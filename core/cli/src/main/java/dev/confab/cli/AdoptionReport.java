@@ -1,8 +1,8 @@
 package dev.confab.cli;
 
 import dev.confab.internal.api.ApiLimits;
+import dev.confab.internal.api.message.NodeMessages.AdoptionView;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
 import dev.confab.rollout.PendingRestarts;
@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Which nodes applied or rejected a write. Each node is in exactly one of applied, rejecting, pending, silent and vanished. Immutable. */
-record AdoptionReport(JsonObject adoption, Collection<String> namespaces) {
+record AdoptionReport(AdoptionView adoption, Collection<String> namespaces) {
     private static final Duration ASK_MAX = ApiLimits.ADOPTION_WAIT_MAX;
     private static final String TOO_OLD =
             "the change is stored, but this node cannot name vanished nodes; ask one of 0.4.0 or later\n";
@@ -23,16 +23,16 @@ record AdoptionReport(JsonObject adoption, Collection<String> namespaces) {
     /** Waits until all nodes have applied or rejected what set the keys of the write, or the time is over. */
     static AdoptionReport await(ClusterClient cluster, Written written, Duration atMost) {
         ApiRequest question = ApiRequest.get("adoption");
-        for (String revision : written.answer().texts("setBy")) {
+        for (long revision : written.answer().setBy()) {
             question = question.with("revision", revision);
         }
         long untilNanos = System.nanoTime() + atMost.toNanos();
         while (true) {
             long leftMillis = Math.max(0, TimeUnit.NANOSECONDS.toMillis(untilNanos - System.nanoTime()));
-            JsonObject adoption = cluster.send(question.with("wait", Math.min(leftMillis, ASK_MAX.toMillis()) + "ms"));
+            AdoptionView adoption = cluster.send(
+                    question.with("wait", Math.min(leftMillis, ASK_MAX.toMillis()) + "ms"), AdoptionView.class);
             if (leftMillis <= ASK_MAX.toMillis()
-                    || (adoption.texts("pending").isEmpty()
-                            && adoption.texts("silent").isEmpty())) {
+                    || (adoption.pending().isEmpty() && adoption.silent().isEmpty())) {
                 return new AdoptionReport(adoption, written.namespaces());
             }
         }
@@ -40,34 +40,28 @@ record AdoptionReport(JsonObject adoption, Collection<String> namespaces) {
 
     /** Returns the report of the write with this added. */
     Report after(Report write, boolean failsOnVanished) {
-        int applied = adoption.texts("applied").size();
+        int applied = adoption.applied().size();
         int nodes = applied
                 + rejecting().size()
-                + adoption.texts("pending").size()
-                + adoption.texts("silent").size();
+                + adoption.pending().size()
+                + adoption.silent().size();
         String summary = "applied by " + applied + " of " + nodes + (nodes == 1 ? " node\n" : " nodes\n");
-        boolean isUnknown = failsOnVanished && !adoption.has("vanished");
-        boolean isIncomplete =
-                isUnknown || (failsOnVanished && !adoption.texts("vanished").isEmpty());
+        boolean isUnknown = failsOnVanished && adoption.vanished().isEmpty();
+        boolean isIncomplete = isUnknown
+                || (failsOnVanished && !adoption.vanished().orElse(List.of()).isEmpty());
         int exitCode = isIncomplete && exitCode() == ExitCode.DONE ? ExitCode.NO_QUORUM : exitCode();
         return new Report(exitCode, write.text() + summary, write.complaint(), write.json())
-                .with(complaint(), adoption.select("applied", "rejecting", "pending", "silent"))
-                .with(
-                        isUnknown ? TOO_OLD : "",
-                        Json.object(
-                                "vanished",
-                                adoption.has("vanished") ? adoption.texts("vanished") : null,
-                                "restarts",
-                                restarts()));
+                .with(complaint(), Json.copyOf(adoption))
+                .with(isUnknown ? TOO_OLD : "", Json.object("restarts", restarts()));
     }
 
     private Map<String, String> rejecting() {
-        return adoption.textsByName("rejecting");
+        return adoption.rejecting();
     }
 
-    private List<JsonObject> restarts() {
-        return adoption.objects("restarts").stream()
-                .filter(key -> namespaces.contains(key.text("namespace")))
+    private List<PendingRestarts.Key> restarts() {
+        return adoption.restarts().stream()
+                .filter(key -> namespaces.contains(key.namespace()))
                 .toList();
     }
 
@@ -75,29 +69,25 @@ record AdoptionReport(JsonObject adoption, Collection<String> namespaces) {
         if (!rejecting().isEmpty()) {
             return ExitCode.REFUSED;
         }
-        return adoption.texts("pending").isEmpty() && adoption.texts("silent").isEmpty()
-                ? ExitCode.DONE
-                : ExitCode.NO_QUORUM;
+        return adoption.pending().isEmpty() && adoption.silent().isEmpty() ? ExitCode.DONE : ExitCode.NO_QUORUM;
     }
 
     private String complaint() {
         List<String> lines = new ArrayList<>();
         rejecting().forEach((node, reason) -> lines.add(node + " rejects it: " + Passwords.masked(reason)));
-        restarts().stream()
-                .map(key -> new PendingRestarts.Key(
-                        key.text("node"), key.text("namespace"), key.text("key"), key.text("bean")))
+        restarts()
                 .forEach(key -> lines.add(
                         key.isCertain()
                                 ? key.node() + " needs a restart: its bean " + key.bean() + " takes " + key.key()
                                         + " only at the start"
                                 : key.node() + " may need a restart for " + key.key() + ": copied by the bean "
                                         + key.bean()));
-        addNodes(lines, "not applied yet by ", adoption.texts("pending"));
-        addNodes(lines, "no answer from ", adoption.texts("silent"));
+        addNodes(lines, "not applied yet by ", adoption.pending());
+        addNodes(lines, "no answer from ", adoption.silent());
         addNodes(
                 lines,
                 "warning: these nodes vanished within the last hour, and may be running without the change: ",
-                adoption.texts("vanished"));
+                adoption.vanished().orElse(List.of()));
         if (!rejecting().isEmpty()) {
             lines.add(
                     "the change is stored all the same, and the next start of these nodes may fail on it: correct it or roll it back");

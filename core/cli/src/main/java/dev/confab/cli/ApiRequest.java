@@ -8,18 +8,19 @@ import java.net.URLEncoder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A request for an operation of the API. Immutable. */
-record ApiRequest(String method, String path, List<String> query, Map<String, String> headers, Map<String, ?> body) {
+record ApiRequest(String method, String path, List<String> query, Map<String, String> headers, Optional<Record> body) {
     /** Takes the path below {@code /v1}, and then the names in it, which are escaped. */
     static ApiRequest of(String method, String operation, String... names) {
         String path = Stream.of(names)
                 .map(name -> "/" + segment(name))
                 .collect(Collectors.joining("", "/v1/" + operation, ""));
-        return new ApiRequest(method, path, List.of(), Map.of(), Map.of());
+        return new ApiRequest(method, path, List.of(), Map.of(), Optional.empty());
     }
 
     static ApiRequest get(String operation, String... names) {
@@ -67,8 +68,8 @@ record ApiRequest(String method, String path, List<String> query, Map<String, St
         return withHeader("if-match", '"' + position + '"');
     }
 
-    ApiRequest withBody(@Nullable Object... namesAndValues) {
-        return new ApiRequest(method, path, query, headers, Json.object(namesAndValues));
+    ApiRequest withBody(Record content) {
+        return new ApiRequest(method, path, query, headers, Optional.of(content));
     }
 
     /** Whether it may change something. */
@@ -82,7 +83,7 @@ record ApiRequest(String method, String path, List<String> query, Map<String, St
     }
 
     byte[] bytes() {
-        return body.isEmpty() ? new byte[0] : Json.write(body).getBytes(UTF_8);
+        return body.isEmpty() ? new byte[0] : Json.write(body.get()).getBytes(UTF_8);
     }
 
     private static String segment(String name) {

@@ -1,8 +1,11 @@
 package dev.confab.cli;
 
 import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
+import dev.confab.internal.api.message.RolloutMessages.RolloutView;
+import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
+import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -47,17 +50,17 @@ final class ApplyCommand extends WriteCommand {
                     "--observe, --requests, --label and --paused are for a rollout, so they need --steps");
         }
         plan = PlanFile.read(file);
-        if (steps != null && !plan.changing("rules").isEmpty()) {
-            throw new RefusedException(
-                    "the plan changes the schema of " + plan.changing("rules").get(0)
-                            + ", which a rollout cannot; apply that change first, without --steps");
+        if (steps != null && !plan.changing(NamespacePatch::newRules).isEmpty()) {
+            throw new RefusedException("the plan changes the schema of "
+                    + plan.changing(NamespacePatch::newRules).get(0)
+                    + ", which a rollout cannot; apply that change first, without --steps");
         }
     }
 
     @Override
     Report run(ClusterClient cluster) {
         try {
-            return apply(cluster, plan.changing("values"));
+            return apply(cluster, plan.changing(NamespacePatch::newValues));
         } catch (Problem e) {
             if (e.type() == Problem.Type.OTHER_EPOCH) {
                 throw new RefusedException(
@@ -65,20 +68,15 @@ final class ApplyCommand extends WriteCommand {
             } else if (!Written.isConflict(e)) {
                 throw e;
             }
-            JsonObject conflict = e.members();
+            Problem.Conflict conflict = e.details(Problem.Conflict.class);
             return new Report(
                     ExitCode.REFUSED,
                     "",
-                    Escapes.line("conflict: " + conflict.text("namespace") + " was changed in revision "
-                                    + conflict.number("actual") + ", after the plan; nothing was written, plan again")
+                    Escapes.line("conflict: " + conflict.namespace() + " was changed in revision " + conflict.actual()
+                                    + ", after the plan; nothing was written, plan again")
                             + "\n",
                     Json.object(
-                            "outcome",
-                            "conflict",
-                            "revision",
-                            conflict.number("revision"),
-                            "namespace",
-                            conflict.text("namespace")));
+                            "outcome", "conflict", "revision", conflict.revision(), "namespace", conflict.namespace()));
         }
     }
 
@@ -89,7 +87,7 @@ final class ApplyCommand extends WriteCommand {
         changed.forEach(namespace -> SealedOption.refusePlaintext(cluster, namespace, plan.values(namespace)));
         requireNoLaterRollout(cluster, changed);
         if (steps == null || changed.isEmpty()) {
-            return report(cluster, new Written(changed, cluster.send(patch)));
+            return report(cluster, new Written(changed, cluster.send(patch, WriteView.class)));
         }
         cluster.dryRun(patch);
         return startRollout(cluster, rollout(steps));
@@ -97,18 +95,18 @@ final class ApplyCommand extends WriteCommand {
 
     /** A rollout changes no namespace until it is promoted. The plan may abort it unannounced, or have started it. */
     private void requireNoLaterRollout(ClusterClient cluster, List<String> changed) {
-        for (JsonObject rollout : cluster.send(ApiRequest.get("rollouts")).objects("rollouts")) {
-            if (!plan.rollouts().contains(rollout.text("id"))
-                    && !Collections.disjoint(rollout.texts("namespaces"), changed)) {
-                throw new RefusedException("conflict: rollout " + rollout.text("id")
+        for (RolloutView rollout : cluster.rollouts()) {
+            if (!plan.rollouts().contains(rollout.id()) && !Collections.disjoint(rollout.namespaces(), changed)) {
+                throw new RefusedException("conflict: rollout " + rollout.id()
                         + " was started after the plan; nothing was written, plan again");
             }
         }
     }
 
     private ApiRequest rollout(List<String> given) {
-        Map<String, Object> values = new TreeMap<>();
-        plan.namespaces().forEach((namespace, changes) -> values.put(namespace, changes.select("values")));
+        Map<String, CandidatesBody> values = new TreeMap<>();
+        plan.namespaces()
+                .forEach((namespace, changes) -> values.put(namespace, new CandidatesBody(changes.newValues())));
         return options.addTo(request("POST", "rollouts"), values, given).ifUnchangedSince(plan.position());
     }
 }

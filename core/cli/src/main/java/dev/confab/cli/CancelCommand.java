@@ -1,6 +1,6 @@
 package dev.confab.cli;
 
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.api.message.ValueMessages.PendingView;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -15,12 +15,12 @@ final class CancelCommand extends WriteCommand {
 
     @Override
     Report run(ClusterClient cluster) {
-        JsonObject pending = cluster.pending().stream()
-                .filter(each -> each.text("id").equals(id))
+        PendingView pending = cluster.pending().stream()
+                .filter(each -> each.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException("nothing of the id " + id + " is pending"));
         return report(
                 cluster,
-                cluster.write(writeOptions.addTo(ApiRequest.of("DELETE", "pending", id)), pending.texts("namespaces")));
+                cluster.write(writeOptions.addTo(ApiRequest.of("DELETE", "pending", id)), pending.namespaces()));
     }
 }

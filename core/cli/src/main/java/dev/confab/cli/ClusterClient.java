@@ -1,6 +1,20 @@
 package dev.confab.cli;
 
 import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.AccessMessages.SealList;
+import dev.confab.internal.api.message.HistoryMessages.LabelsView;
+import dev.confab.internal.api.message.NodeMessages.HeadView;
+import dev.confab.internal.api.message.RolloutMessages.EvidenceView;
+import dev.confab.internal.api.message.RolloutMessages.RolloutList;
+import dev.confab.internal.api.message.RolloutMessages.RolloutView;
+import dev.confab.internal.api.message.ValueMessages.Contents;
+import dev.confab.internal.api.message.ValueMessages.NamespacePage;
+import dev.confab.internal.api.message.ValueMessages.NamespaceView;
+import dev.confab.internal.api.message.ValueMessages.PendingList;
+import dev.confab.internal.api.message.ValueMessages.PendingView;
+import dev.confab.internal.api.message.ValueMessages.SchemaView;
+import dev.confab.internal.api.message.WriteMessages.DryRunView;
+import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.write.ClientSealing;
@@ -24,19 +38,14 @@ final class ClusterClient {
     private @Nullable Map<String, PublicSealKey> seals;
     private boolean hasSaidThatKeysNeedAMember;
 
-    /** The stored values and rules of a namespace. */
-    record Contents(boolean isSealed, Map<String, String> values, Map<String, String> rules) {
-        static final Contents NONE = new Contents(false, Map.of(), Map.of());
-    }
-
     /**
-     * Values as they are sent.
+     * The new values as they are sent, without the removals.
      *
      * @param refusal what their plaintext breaks, which the node cannot see
      */
-    record Outgoing(Map<String, ? extends @Nullable String> values, Optional<Problem> refusal) {
+    record Outgoing(Map<String, String> values, Optional<Problem> refusal) {
         /** Throws the refusal, unless the values are only for a dry run, which reports it. */
-        Map<String, ? extends @Nullable String> checked(boolean isDryRun) {
+        Map<String, String> checked(boolean isDryRun) {
             if (refusal.isPresent() && !isDryRun) {
                 throw refusal.get();
             }
@@ -63,14 +72,14 @@ final class ClusterClient {
         return response;
     }
 
-    JsonObject send(ApiRequest request) {
-        return JsonObject.parse(exchange(request).text());
+    <T extends Record> T send(ApiRequest request, Class<T> answer) {
+        return JsonObject.parse(exchange(request).text()).as(answer);
     }
 
     /** As {@link #send}; empty if there is no such thing. */
-    Optional<JsonObject> find(ApiRequest request) {
+    <T extends Record> Optional<T> find(ApiRequest request, Class<T> answer) {
         try {
-            return Optional.of(send(request));
+            return Optional.of(send(request, answer));
         } catch (Problem e) {
             if (e.type() != Problem.Type.NOT_FOUND) {
                 throw e;
@@ -82,18 +91,19 @@ final class ClusterClient {
     /** Makes a write in those namespaces. A conflict is an outcome. */
     Written write(ApiRequest request, Collection<String> namespaces) {
         try {
-            return new Written(namespaces, send(request));
+            return new Written(namespaces, send(request, WriteView.class));
         } catch (Problem e) {
             if (!Written.isConflict(e)) {
                 throw e;
             }
-            return Written.conflict(this, namespaces, e.members().number("revision"));
+            return Written.conflict(
+                    this, namespaces, e.details(Problem.Conflict.class).revision());
         }
     }
 
-    JsonObject dryRun(ApiRequest write) {
-        JsonObject answer = send(write.with("dryRun", true));
-        answer.findObject("refusal").map(Problem::read).ifPresent(this::explained);
+    DryRunView dryRun(ApiRequest write) {
+        DryRunView answer = send(write.with("dryRun", true), DryRunView.class);
+        answer.refusal().map(Problem::read).ifPresent(this::explained);
         return answer;
     }
 
@@ -108,28 +118,45 @@ final class ClusterClient {
 
     /** Waits until the node has all that was committed; throws a {@link Problem} without a leader. */
     void sync() {
-        send(ApiRequest.get("head").with("sync", true));
+        send(ApiRequest.get("head").with("sync", true), HeadView.class);
     }
 
-    List<JsonObject> openRollouts() {
-        return send(ApiRequest.get("rollouts").with("open", true)).objects("rollouts");
+    List<RolloutView> rollouts() {
+        return send(ApiRequest.get("rollouts"), RolloutList.class).rollouts();
     }
 
-    List<JsonObject> pending() {
-        return send(ApiRequest.get("pending")).objects("pending");
+    List<RolloutView> openRollouts() {
+        return send(ApiRequest.get("rollouts").with("open", true), RolloutList.class)
+                .rollouts();
+    }
+
+    RolloutView rollout(String id) {
+        return send(ApiRequest.get("rollouts", id), RolloutView.class);
+    }
+
+    EvidenceView evidence(String id) {
+        return send(ApiRequest.get("rollouts", id, "evidence"), EvidenceView.class);
+    }
+
+    LabelsView labels(String namespace) {
+        return send(ApiRequest.inNamespace("GET", "labels", namespace), LabelsView.class);
+    }
+
+    List<PendingView> pending() {
+        return send(ApiRequest.get("pending"), PendingList.class).pending();
     }
 
     /** The temporary values, each with its {@code namespace} and {@code key}. */
-    Stream<JsonObject> temporaryValues() {
-        return pending().stream().filter(pending -> pending.has("key"));
+    Stream<PendingView> temporaryValues() {
+        return pending().stream().filter(pending -> pending.key().isPresent());
     }
 
-    Map<String, String> rules(String namespace) {
-        return send(ApiRequest.inNamespace("GET", "schemas", namespace)).textsByName("rules");
+    SchemaView schema(String namespace) {
+        return send(ApiRequest.inNamespace("GET", "schemas", namespace), SchemaView.class);
     }
 
-    JsonObject head() {
-        return send(ApiRequest.get("head"));
+    HeadView head() {
+        return send(ApiRequest.get("head"), HeadView.class);
     }
 
     /** Whether the namespace has had no key so far. If the user may not read it, the command's own request will say so. */
@@ -147,33 +174,35 @@ final class ClusterClient {
     void forEachNamespace(@Nullable String path, BiConsumer<String, Contents> action) {
         Optional<String> after = Optional.of("");
         while (after.isPresent()) {
-            JsonObject page = send(ApiRequest.get("namespaces")
-                    .with("contents", true)
-                    .withText("in", path)
-                    .with("after", after.get()));
-            page.objects("namespaces")
-                    .forEach(each -> action.accept(
-                            each.text("namespace"),
-                            new Contents(each.is("sealed"), each.textsByName("values"), each.textsByName("rules"))));
-            after = page.findText("next");
+            NamespacePage page = send(
+                    ApiRequest.get("namespaces")
+                            .with("contents", true)
+                            .withText("in", path)
+                            .with("after", after.get()),
+                    NamespacePage.class);
+            page.namespaces().forEach(each -> action.accept(each.namespace(), each.contents()));
+            after = page.next();
         }
     }
 
     /** The stored values of a namespace, sorted; none if it is unknown. */
     NavigableMap<String, String> values(String namespace) {
-        return find(ApiRequest.inNamespace("GET", "namespaces", namespace))
-                .map(answer -> answer.textsByName("values"))
+        return find(ApiRequest.inNamespace("GET", "namespaces", namespace), NamespaceView.class)
+                .map(answer -> new TreeMap<>(answer.values()))
                 .orElseGet(TreeMap::new);
     }
 
     /** Waits for the history from before the node joined, and warns if some of it is missing. */
     void awaitHistory() {
-        if (!send(ApiRequest.get("head")
-                        .with("history", true)
-                        .with(
-                                "timeout",
-                                member().isPresent() ? program.timeout().toMillis() + "ms" : null))
-                .is("history")) {
+        if (!send(
+                        ApiRequest.get("head")
+                                .with("history", true)
+                                .with(
+                                        "timeout",
+                                        member().isPresent() ? program.timeout().toMillis() + "ms" : null),
+                        HeadView.class)
+                .history()
+                .orElse(false)) {
             program.warn("the older history did not arrive in time and may be missing; try a longer --timeout");
         }
     }
@@ -181,10 +210,10 @@ final class ClusterClient {
     /** The sealed prefixes with their keys, as they were when this was first asked. */
     Map<String, PublicSealKey> seals() {
         if (seals == null) {
-            seals = send(ApiRequest.get("sealing")).objects("prefixes").stream()
+            seals = send(ApiRequest.get("sealing"), SealList.class).prefixes().stream()
                     .collect(Collectors.toMap(
-                            seal -> seal.text("prefix"),
-                            seal -> PublicSealKey.raw(Base64.getDecoder().decode(seal.text("publicKey"))),
+                            seal -> seal.prefix(),
+                            seal -> PublicSealKey.raw(Base64.getDecoder().decode(seal.publicKey())),
                             (first, same) -> first,
                             TreeMap::new));
         }
@@ -208,11 +237,11 @@ final class ClusterClient {
     Outgoing sealIfNeeded(String namespace, Map<String, ? extends @Nullable String> values, boolean isReplacing) {
         Optional<PublicSealKey> key = member().isPresent() ? Optional.empty() : sealKey(namespace);
         if (key.isEmpty()) {
-            return new Outgoing(values, Optional.empty());
+            return new Outgoing(withoutNulls(values), Optional.empty());
         }
         ClientSealing sealing = sealing(namespace);
         return new Outgoing(
-                sealing.seal(key.get(), values),
+                withoutNulls(sealing.seal(key.get(), values)),
                 sealing.refusal(values, isReplacing).map(Problem::of));
     }
 
@@ -221,7 +250,13 @@ final class ClusterClient {
         return new ClientSealing(
                 namespace,
                 values(namespace),
-                rules(namespace),
+                schema(namespace).rules(),
                 program.keyFiles().keys().values());
+    }
+
+    private static Map<String, String> withoutNulls(Map<String, ? extends @Nullable String> values) {
+        Map<String, String> kept = new TreeMap<>();
+        values.forEach((key, value) -> kept.compute(key, (same, none) -> value));
+        return kept;
     }
 }

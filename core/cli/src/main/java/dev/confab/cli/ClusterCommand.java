@@ -1,8 +1,8 @@
 package dev.confab.cli;
 
 import dev.confab.access.InvalidTokenException;
-import dev.confab.internal.api.Findings;
 import dev.confab.internal.api.Problem;
+import dev.confab.internal.node.Diagnosis;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +44,7 @@ abstract class ClusterCommand extends ProgramCommand {
                 program()
                         .complain("nobody leads the cluster, so what is read may be old and nothing can be written:"
                                 + (program().settings().discovery().isPresent()
-                                        ? " " + Findings.RECOVER
+                                        ? " " + Diagnosis.RECOVER
                                         : " start the voters that are down"));
             }
             return report.exitCode();
@@ -54,7 +54,7 @@ abstract class ClusterCommand extends ProgramCommand {
     /** A failure here is ignored: the command has already finished. */
     private static boolean isLeaderless(ClusterClient cluster) {
         try {
-            return !cluster.head().has("leader");
+            return cluster.head().leader().isEmpty();
         } catch (Problem | RefusedException | InvalidTokenException e) {
             return false;
         }

@@ -2,8 +2,8 @@ package dev.confab.cli;
 
 import dev.confab.access.Credential;
 import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.NodeMessages.HeadView;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import java.time.Duration;
 import java.util.List;
@@ -143,10 +143,10 @@ final class ConfabCommand {
 
     /** As a member that joins: it gets all that is committed, or without a leader what there is. */
     private void catchUp(ClusterClient cluster) {
-        JsonObject head = cluster.head();
-        requireCluster(head.text("cluster"));
+        HeadView head = cluster.head();
+        requireCluster(head.cluster());
         try {
-            if (head.has("leader")) {
+            if (head.leader().isPresent()) {
                 cluster.sync();
             }
         } catch (Problem e) {

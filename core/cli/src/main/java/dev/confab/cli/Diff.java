@@ -1,7 +1,8 @@
 package dev.confab.cli;
 
 import dev.confab.history.Comparison;
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.api.message.HistoryMessages.ChangeView;
+import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
 import java.util.Collection;
@@ -20,27 +21,28 @@ import java.util.stream.Collectors;
  */
 record Diff(String namespace, Comparison comparison, boolean isSealed) {
     /** Returns the differences of an answer. */
-    static List<Diff> all(JsonObject answer) {
-        return answer.objects("differences").stream().map(Diff::of).toList();
+    static List<Diff> all(List<DifferenceView> views) {
+        return views.stream().map(Diff::of).toList();
     }
 
-    static Diff of(JsonObject json) {
+    static Diff of(DifferenceView view) {
         SortedMap<String, String> added = new TreeMap<>();
         SortedMap<String, Comparison.Values> changed = new TreeMap<>();
         SortedMap<String, String> removed = new TreeMap<>();
-        for (JsonObject change : json.objects("changes")) {
-            if (!change.has("before")) {
-                added.put(change.text("key"), change.text("after"));
-            } else if (!change.has("after")) {
-                removed.put(change.text("key"), change.text("before"));
+        for (ChangeView change : view.changes()) {
+            if (change.before().isEmpty()) {
+                added.put(change.key(), change.after().orElseThrow());
+            } else if (change.after().isEmpty()) {
+                removed.put(change.key(), change.before().orElseThrow());
             } else {
-                changed.put(change.text("key"), new Comparison.Values(change.text("before"), change.text("after")));
+                changed.put(
+                        change.key(),
+                        new Comparison.Values(
+                                change.before().orElseThrow(), change.after().orElseThrow()));
             }
         }
         return new Diff(
-                json.text("namespace"),
-                new Comparison(json.text("from"), json.text("to"), added, changed, removed),
-                json.is("sealed"));
+                view.namespace(), new Comparison(view.from(), view.to(), added, changed, removed), view.sealed());
     }
 
     /** In the style of a unified diff, secrets hidden; empty if nothing differs. */

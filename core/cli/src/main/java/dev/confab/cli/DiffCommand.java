@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.history.Comparison;
+import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
 import dev.confab.internal.json.Json;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ final class DiffCommand extends ClusterCommand {
                 .withText("with", other)
                 .withText("from", from == null ? null : PastMoment.fixed(from))
                 .withText("to", to == null ? null : PastMoment.fixed(to));
-        Diff diff = Diff.of(cluster.send(request)).without(this::isOnlyResealed);
+        Diff diff = Diff.of(cluster.send(request, DifferenceView.class)).without(this::isOnlyResealed);
         Report report = Report.done(
                 Diff.text(List.of(diff)),
                 Json.object(

@@ -7,6 +7,7 @@ import dev.confab.format.ConfigFormat;
 import dev.confab.format.ConfigFormatException;
 import dev.confab.format.FormatLimits;
 import dev.confab.history.Comparison;
+import dev.confab.internal.api.message.ValueMessages.Contents;
 import dev.confab.internal.directory.ConfigDirectory;
 import dev.confab.internal.directory.NamespaceFiles;
 import dev.confab.internal.directory.SchemaFile;
@@ -51,9 +52,9 @@ final class DirectoryExport {
                     + " that you may read; nothing was exported");
         }
         cluster.temporaryValues()
-                .filter(value -> namespaces.contains(value.text("namespace")))
-                .forEach(value -> program.warn(value.text("id")
-                        + " is exported with its temporary value, which ends at " + value.text("due")));
+                .filter(value -> namespaces.containsAll(value.namespaces()))
+                .forEach(value -> program.warn(
+                        value.id() + " is exported with its temporary value, which ends at " + value.due()));
         writeFiles();
         return Report.done(
                         namespaces.size() + (namespaces.size() == 1 ? " namespace is in " : " namespaces are in ")
@@ -81,7 +82,7 @@ final class DirectoryExport {
         }
     }
 
-    private void add(String namespace, ClusterClient.Contents contents) {
+    private void add(String namespace, Contents contents) {
         if (contents.isSealed() && !contents.values().values().stream().allMatch(Secrets.ALL::isSealed)) {
             throw new RefusedException(
                     namespace

@@ -1,8 +1,8 @@
 package dev.confab.cli;
 
 import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import java.util.List;
 import java.util.Optional;
@@ -13,22 +13,20 @@ final class DryRunReport {
     private DryRunReport() {}
 
     /** What the write would fail with; the voters check rights first. */
-    static Optional<Problem> refusal(JsonObject dryRun) {
-        return dryRun.findObject("denial")
-                .or(() -> dryRun.findObject("refusal"))
-                .map(Problem::read);
+    static Optional<Problem> refusal(DryRunView dryRun) {
+        return dryRun.denial().or(() -> dryRun.refusal()).map(Problem::read);
     }
 
-    static Report of(JsonObject dryRun) {
+    static Report of(DryRunView dryRun) {
         return of(dryRun, Optional.empty());
     }
 
     /** As the other, with what the command has found itself. The dry run of a rollout also has its plan. */
-    static Report of(JsonObject dryRun, Optional<Problem> ownRefusal) {
-        String lines = dryRun.texts("plan").stream()
+    static Report of(DryRunView dryRun, Optional<Problem> ownRefusal) {
+        String lines = dryRun.plan().orElse(List.of()).stream()
                 .map(line -> Escapes.line(line) + "\n")
                 .collect(Collectors.joining());
-        List<Diff> differences = Diff.all(dryRun);
+        List<Diff> differences = Diff.all(dryRun.differences());
         Optional<Problem> refusal = refusal(dryRun).or(() -> ownRefusal);
         Report report = new Report(
                         refusal.isEmpty() ? ExitCode.DONE : ExitCode.REFUSED,
@@ -41,8 +39,8 @@ final class DryRunReport {
                                 Diff.json(differences),
                                 "refusal",
                                 refusal.map(Failure::message)))
-                .with("", dryRun.select("plan"));
-        return (refusal.isEmpty() && dryRun.is("mayBeDenied")
+                .with("", Json.object("plan", dryRun.plan()));
+        return (refusal.isEmpty() && dryRun.mayBeDenied()
                         ? report.with(
                                 "your grants were not checked, so the write may still be denied; confab access whoami lists them\n",
                                 Json.object("mayBeDenied", true))

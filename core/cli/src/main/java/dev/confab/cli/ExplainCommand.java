@@ -1,7 +1,11 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.message.HistoryMessages.CommitPage;
+import dev.confab.internal.api.message.HistoryMessages.CommitView;
+import dev.confab.internal.api.message.ValueMessages.KeyOrigin;
+import dev.confab.internal.api.message.ValueMessages.LayerValue;
+import dev.confab.internal.api.message.ValueMessages.OriginsView;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,27 +46,27 @@ final class ExplainCommand extends ClusterCommand {
         for (String layer : leftOut) {
             request = request.withText("without", layer);
         }
-        JsonObject origins = cluster.send(request);
+        OriginsView origins = cluster.send(request, OriginsView.class);
         Report report = key == null ? all(origins) : one(cluster, origins, key);
-        return report.with("", origins.select("namespace", "layers"))
-                .with(RolloutNotices.of(cluster, origins.texts("layers")));
+        return report.with("", Json.object("namespace", namespace, "layers", origins.layers()))
+                .with(RolloutNotices.of(cluster, origins.layers()));
     }
 
-    private Report all(JsonObject origins) {
+    private Report all(OriginsView origins) {
         Table table = new Table("KEY", "VALUE", "FROM", "OVERRIDES");
         List<Map<String, Object>> values = new ArrayList<>();
-        origins.objectsByName("keys").forEach((name, origin) -> {
-            if (origin.has("from") && !origin.has("usedSpelling")) {
-                Map<Boolean, List<JsonObject>> byUse = origin.objects("layers").stream()
-                        .collect(Collectors.partitioningBy(held -> isUsed(origin, held)));
-                JsonObject used = byUse.getOrDefault(true, List.of()).get(0);
+        origins.keys().forEach((name, origin) -> {
+            if (origin.from().isPresent() && origin.usedSpelling().isEmpty()) {
+                Map<Boolean, List<LayerValue>> byUse =
+                        origin.layers().stream().collect(Collectors.partitioningBy(held -> origin.uses(held)));
+                LayerValue used = byUse.getOrDefault(true, List.of()).get(0);
                 List<String> overridden = byUse.getOrDefault(false, List.of()).stream()
-                        .map(held -> held.text("layer"))
+                        .map(held -> held.layer())
                         .toList();
                 table.row(
                         name,
                         secrets(origins, used).shown(name, value(name, used)),
-                        used.text("layer"),
+                        used.layer(),
                         String.join(", ", overridden));
                 Map<String, Object> json = json(origins, name, used);
                 json.put("overrides", overridden);
@@ -72,8 +76,8 @@ final class ExplainCommand extends ClusterCommand {
         return Report.done(table.toString(), Json.object("values", values));
     }
 
-    private Report one(ClusterClient cluster, JsonObject origins, String name) {
-        Map<String, JsonObject> keys = origins.objectsByName("keys");
+    private Report one(ClusterClient cluster, OriginsView origins, String name) {
+        Map<String, KeyOrigin> keys = origins.keys();
         String folded = KeySpelling.folded(name);
         List<String> spellings = keys.keySet().stream()
                 .filter(other ->
@@ -82,30 +86,31 @@ final class ExplainCommand extends ClusterCommand {
         if (!spellings.isEmpty()) {
             program().warn("settings and Spring also read " + String.join(", ", spellings) + " as " + name);
         }
-        JsonObject origin = keys.get(name);
+        KeyOrigin origin = keys.get(name);
         if (origin == null) {
             throw new RefusedException(
-                    Escapes.line("none of " + String.join(", ", origins.texts("layers")) + " has the key " + name));
+                    Escapes.line("none of " + String.join(", ", origins.layers()) + " has the key " + name));
         }
         cluster.awaitHistory();
         Table table = new Table("LAYER", "VALUE", "USED", "REVISION", "TIME", "AUTHOR", "REASON");
         List<Map<String, Object>> values = new ArrayList<>();
-        for (JsonObject held : origin.objects("layers")) {
-            Optional<JsonObject> commit = commit(cluster, name, held);
+        for (LayerValue held : origin.layers()) {
+            Optional<CommitView> commit = commit(cluster, name, held);
             table.row(
-                    held.text("layer"),
+                    held.layer(),
                     secrets(origins, held).shown(name, value(name, held)),
-                    isUsed(origin, held) ? "yes" : "no",
-                    held.number("revision"),
-                    commit.map(HistoryCommand::timeInSeconds).orElse("?"),
-                    commit.map(past -> past.text("author")).orElse("?"),
-                    commit.map(past -> past.text("reason")).orElse(""));
+                    origin.uses(held) ? "yes" : "no",
+                    held.revision(),
+                    commit.map(past -> HistoryCommand.inSeconds(past.time())).orElse("?"),
+                    commit.map(past -> past.author()).orElse("?"),
+                    commit.map(past -> past.reason()).orElse(""));
             Map<String, Object> json = json(origins, name, held);
-            json.put("used", isUsed(origin, held));
-            commit.ifPresent(past -> json.putAll(past.select("time", "author", "reason")));
+            json.put("used", origin.uses(held));
+            commit.ifPresent(past ->
+                    json.putAll(Json.object("time", past.time(), "author", past.author(), "reason", past.reason())));
             values.add(json);
         }
-        String note = origin.has("from")
+        String note = origin.from().isPresent()
                 ? ""
                 : "none is used: a list comes whole from the highest layer that has any of its elements\n";
         return Report.done(table.toString(), Json.object("key", name, "values", values))
@@ -113,32 +118,29 @@ final class ExplainCommand extends ClusterCommand {
     }
 
     /** Absent if the history no longer has it. */
-    private static Optional<JsonObject> commit(ClusterClient cluster, String name, JsonObject held) {
+    private static Optional<CommitView> commit(ClusterClient cluster, String name, LayerValue held) {
         return cluster
-                .send(ApiRequest.inNamespace("GET", "history", held.text("layer"))
-                        .with("key", name)
-                        .with("last", 1))
-                .objects("commits")
+                .send(
+                        ApiRequest.inNamespace("GET", "history", held.layer())
+                                .with("key", name)
+                                .with("last", 1),
+                        CommitPage.class)
+                .commits()
                 .stream()
-                .filter(commit -> commit.number("revision") == held.number("revision"))
+                .filter(commit -> commit.revision() == held.revision())
                 .findFirst();
     }
 
-    private static boolean isUsed(JsonObject origin, JsonObject held) {
-        return origin.findText("from").equals(held.findText("layer"));
+    private static Secrets secrets(OriginsView origins, LayerValue held) {
+        return Secrets.of(origins.sealedLayers().contains(held.layer()));
     }
 
-    private static Secrets secrets(JsonObject origins, JsonObject held) {
-        return Secrets.of(origins.texts("sealedLayers").contains(held.text("layer")));
+    private String value(String name, LayerValue held) {
+        return program().keyFiles().open(held.layer(), name, held.value());
     }
 
-    private String value(String name, JsonObject held) {
-        return program().keyFiles().open(held.text("layer"), name, held.text("value"));
-    }
-
-    private Map<String, Object> json(JsonObject origins, String name, JsonObject held) {
-        Map<String, Object> json =
-                Json.object("key", name, "layer", held.text("layer"), "revision", held.number("revision"));
+    private Map<String, Object> json(OriginsView origins, String name, LayerValue held) {
+        Map<String, Object> json = Json.object("key", name, "layer", held.layer(), "revision", held.revision());
         json.putAll(secrets(origins, held).value(name, value(name, held)));
         return json;
     }

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.confab.format.ConfigFile;
 import dev.confab.format.ConfigFormat;
+import dev.confab.internal.api.message.ValueMessages.NamespaceView;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -72,13 +72,13 @@ final class ExportCommand extends ClusterCommand {
                     .write(cluster, path);
         }
         String name = String.valueOf(namespace);
-        JsonObject found = cluster.find(ApiRequest.inNamespace("GET", "namespaces", name))
+        NamespaceView found = cluster.find(ApiRequest.inNamespace("GET", "namespaces", name), NamespaceView.class)
                 .orElseThrow(() -> new RefusedException(unknown(name) + "; nothing was exported"));
-        Map<String, String> values = found.textsByName("values");
+        Map<String, String> values = found.values();
         if (values.isEmpty()) {
             program().warn("all keys of " + name + " were removed, so the export is empty");
         }
-        if (found.is("sealed") && !values.values().stream().allMatch(Secrets.ALL::isSealed)) {
+        if (found.sealed() && !values.values().stream().allMatch(Secrets.ALL::isSealed)) {
             program().warn("the export has values that are still plaintext; confab sealing reseal encrypts them");
         }
         program().print(export(name, values).with(RolloutNotices.of(cluster, List.of(name))));

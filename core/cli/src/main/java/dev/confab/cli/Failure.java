@@ -1,14 +1,14 @@
 package dev.confab.cli;
 
+import dev.confab.access.Grant;
 import dev.confab.access.Right;
 import dev.confab.internal.api.Problem;
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.api.message.ValueMessages.ViolationView;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
 import dev.confab.model.InvalidValueException;
 import dev.confab.schema.Violation;
 import java.nio.file.InvalidPathException;
-import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -50,8 +50,8 @@ final class Failure {
         Problem problem = Problem.of(failure);
         return switch (problem.type()) {
             case HISTORY_GONE ->
-                "the history begins at revision " + problem.members().number("oldestReadable")
-                        + ", nothing before it can be read";
+                "the history begins at revision "
+                        + problem.details(Problem.Gone.class).oldestReadable() + ", nothing before it can be read";
             case RULES_UPGRADE_REQUIRED ->
                 "the cluster decides by the rules of an older release: run upgrade-rules once every node has this one";
             case DENIED -> "denied: " + denial(problem);
@@ -64,19 +64,9 @@ final class Failure {
     /** Whether a write was refused because a stored value could not be decrypted. */
     static boolean needsKey(Problem problem) {
         return problem.type() == Problem.Type.SEALED
-                || violations(problem.members(), "violations").stream()
-                        .anyMatch(violation -> violation.expected().equals(UNREADABLE));
-    }
-
-    static List<Violation> violations(JsonObject answer, String member) {
-        return answer.objects(member).stream()
-                .map(each -> new Violation(
-                        each.text("namespace"),
-                        each.text("key"),
-                        each.text("rule"),
-                        each.text("expected"),
-                        each.text("found")))
-                .toList();
+                || (problem.type() == Problem.Type.INVALID_VALUE
+                        && problem.details(Problem.Invalid.class).violations().stream()
+                                .anyMatch(violation -> violation.expected().equals(UNREADABLE)));
     }
 
     /** The violation as text output shows it: the schema itself hides fewer secrets. */
@@ -95,9 +85,13 @@ final class Failure {
     }
 
     private static String invalid(Problem problem, UnaryOperator<Violation> reword) {
-        JsonObject members = problem.members();
+        Problem.Invalid members = problem.details(Problem.Invalid.class);
         return String.valueOf(new InvalidValueException(
-                        violations(members, "violations").stream().map(reword).toList(), members.number("count"))
+                        members.violations().stream()
+                                .map(ViolationView::toViolation)
+                                .map(reword)
+                                .toList(),
+                        members.count())
                 .getMessage());
     }
 
@@ -138,13 +132,13 @@ final class Failure {
 
     /** The rights of a token file are no grants. */
     private static String denial(Problem problem) {
-        JsonObject denied = problem.members();
-        String principal = denied.findText("principal").orElse("token:");
-        if (principal.startsWith("token:")) {
+        Grant denied = problem.missingGrant().orElse(null);
+        if (denied == null || denied.principal().startsWith("token:")) {
             return Escapes.line(problem.detail());
         }
-        String namespace = denied.text("namespace");
-        Right right = Right.valueOf(denied.text("right"));
+        String namespace = denied.namespace();
+        Right right = denied.right();
+        String principal = denied.principal();
         return (principal.isEmpty() ? "a node without TLS" : Escapes.line(principal)) + " needs "
                 + GrantTexts.right(right, namespace)
                 + (right == Right.ADMIN ? ", or a voter's certificate without a token" : "")

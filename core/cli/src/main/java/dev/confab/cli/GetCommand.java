@@ -1,7 +1,10 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.message.RolloutMessages.RolloutView;
+import dev.confab.internal.api.message.ValueMessages.KeyView;
+import dev.confab.internal.api.message.ValueMessages.ListedNamespace;
+import dev.confab.internal.api.message.ValueMessages.NamespacePage;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import dev.confab.sealing.PublicSealKey;
 import dev.confab.sealing.SealKey;
@@ -33,29 +36,28 @@ final class GetCommand extends ClusterCommand {
         cluster.openRollouts().stream()
                 .filter(this::hasCandidate)
                 .forEach(rollout -> program()
-                        .complain("some may have another value: " + Escapes.line(rollout.text("summary"))
-                                + "; see confab rollout show " + rollout.text("id")));
+                        .complain("some may have another value: " + Escapes.line(rollout.summary())
+                                + "; see confab rollout show " + rollout.id()));
         return key == null ? keys(cluster, name) : value(cluster, name, key);
     }
 
-    private boolean hasCandidate(JsonObject rollout) {
-        return Diff.all(rollout).stream()
+    private boolean hasCandidate(RolloutView rollout) {
+        return Diff.all(rollout.differences()).stream()
                 .anyMatch(diff -> diff.namespace().equals(namespace)
                         && (key == null || diff.comparison().keys().contains(key)));
     }
 
     private static Report namespaces(ClusterClient cluster) {
         Table table = new Table("NAMESPACE", "KEYS");
-        List<JsonObject> all = cluster.send(ApiRequest.get("namespaces")).objects("namespaces");
-        all.stream()
-                .filter(each -> each.number("keys") > 0)
-                .forEach(each -> table.row(each.text("namespace"), each.number("keys")));
+        List<ListedNamespace> all =
+                cluster.send(ApiRequest.get("namespaces"), NamespacePage.class).namespaces();
+        all.stream().filter(each -> each.keys() > 0).forEach(each -> table.row(each.namespace(), each.keys()));
         return Report.done(
                 table.toString(),
                 Json.object(
                         "namespaces",
                         all.stream()
-                                .map(each -> each.select("namespace", "keys"))
+                                .map(each -> Json.object("namespace", each.namespace(), "keys", each.keys()))
                                 .toList()));
     }
 
@@ -81,16 +83,15 @@ final class GetCommand extends ClusterCommand {
     }
 
     private Report value(ClusterClient cluster, String name, String key) {
-        JsonObject found = Optional.of(key)
+        KeyView found = Optional.of(key)
                 .filter(given -> !given.isEmpty())
-                .flatMap(given -> cluster.find(ApiRequest.inNamespace("GET", "keys", name, given)))
+                .flatMap(given -> cluster.find(ApiRequest.inNamespace("GET", "keys", name, given), KeyView.class))
                 .orElseThrow(() -> new RefusedException(name + " has no key " + key));
-        String value =
-                found.is("sealed") ? program().keyFiles().open(name, key, found.text("value")) : found.text("value");
-        Map<String, Object> json = found.select("namespace", "key", "value", "version", "revision");
-        Optional<String> keyId = found.is("sealed") ? PublicSealKey.idOf(value) : Optional.empty();
+        String value = found.sealed() ? program().keyFiles().open(name, key, found.value()) : found.value();
+        Map<String, Object> json = Json.copyOf(new KeyView(name, key, value, found.version(), found.revision(), false));
+        Optional<String> keyId = found.sealed() ? PublicSealKey.idOf(value) : Optional.empty();
         if (keyId.isEmpty()) {
-            json.put("value", value);
+
             return Report.done(value + "\n", json);
         }
         json.remove("value"); // a script must find nothing that it could take for the value

@@ -3,8 +3,6 @@ package dev.confab.cli;
 import dev.confab.access.AccessMode;
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
-import dev.confab.internal.json.Json;
-import dev.confab.internal.json.Members;
 import dev.confab.internal.text.Escapes;
 import java.util.List;
 import java.util.Locale;
@@ -66,12 +64,5 @@ final class GrantTexts {
         Table table = new Table("NAMESPACE", "PRINCIPAL", "RIGHT");
         grants.forEach(grant -> table.row(grant.namespace(), grant.principal(), grant.right()));
         return table.toString();
-    }
-
-    static List<Members> json(List<Grant> grants) {
-        return grants.stream()
-                .map(grant -> Json.object(
-                        "principal", grant.principal(), "namespace", grant.namespace(), "right", grant.right()))
-                .toList();
     }
 }

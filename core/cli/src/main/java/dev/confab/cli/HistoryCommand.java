@@ -1,13 +1,17 @@
 package dev.confab.cli;
 
 import dev.confab.access.AccessMode;
+import dev.confab.history.AuditChange;
+import dev.confab.internal.api.message.HistoryMessages.AuditView;
+import dev.confab.internal.api.message.HistoryMessages.AuditedCommit;
+import dev.confab.internal.api.message.HistoryMessages.ChangeView;
+import dev.confab.internal.api.message.HistoryMessages.CommitPage;
+import dev.confab.internal.api.message.HistoryMessages.CommitView;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.json.Members;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,63 +50,69 @@ final class HistoryCommand extends ClusterCommand {
     Report run(ClusterClient cluster) {
         cluster.awaitHistory();
         String name = namespace;
-        JsonObject page = cluster.send((name == null
-                        ? ApiRequest.get("history")
-                        : ApiRequest.inNamespace("GET", "history", name).withText("key", key))
-                .with("last", last));
-        List<Map<String, Object>> commits = page.objects("commits").stream()
-                .map(commit -> name == null ? entry(commit) : commit(name, commit, Secrets.of(page.is("sealed"))))
-                .toList();
+        List<Members> commits;
+        if (name == null) {
+            commits = cluster.send(ApiRequest.get("history").with("last", last), AuditView.class).commits().stream()
+                    .map(this::entry)
+                    .toList();
+        } else {
+            CommitPage page = cluster.send(
+                    ApiRequest.inNamespace("GET", "history", name)
+                            .withText("key", key)
+                            .with("last", last),
+                    CommitPage.class);
+            commits = page.commits().stream()
+                    .map(commit -> commit(name, commit, Secrets.of(page.sealed())))
+                    .toList();
+        }
         return Report.done(table.toString(), Json.object("commits", commits));
     }
 
     /** The time of a commit in whole seconds. */
-    static String timeInSeconds(JsonObject commit) {
-        return Instant.parse(commit.text("time"))
-                .truncatedTo(ChronoUnit.SECONDS)
-                .toString();
+    static String inSeconds(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    private Map<String, Object> commit(String name, JsonObject commit, Secrets secrets) {
-        List<String> sentences = new ArrayList<>();
-        List<Map<String, Object>> changes = new ArrayList<>();
-        for (JsonObject change : commit.objects("changes")) {
-            ValueChange step = ValueChange.of(change).opened(name, secrets, program());
-            sentences.add(secrets.sentence(step.key(), step.before(), step.after()));
-            changes.add(secrets.change(step.key(), step.before(), step.after()));
-        }
+    private Members commit(String name, CommitView commit, Secrets secrets) {
+        List<ChangeView> steps = commit.changes().stream()
+                .map(change -> program().keyFiles().open(name, secrets, change))
+                .toList();
+        String note = commit.rolledBackBy()
+                .map(revision -> " (undone by " + revision + ")")
+                .orElse("");
         rows(
-                commit,
-                commit.findText("rolledBackBy")
-                        .map(revision -> " (undone by " + revision + ")")
-                        .orElse(""),
-                sentences);
-        Map<String, Object> json = commit.select("revision", "time", "author", "node", "reason", "rolledBackBy");
-        json.put("changes", changes);
-        return json;
+                List.of(commit.revision(), inSeconds(commit.time()), commit.author(), commit.reason() + note),
+                steps.stream()
+                        .map(step -> secrets.sentence(step.key(), step.before(), step.after()))
+                        .toList());
+        return Json.copyOf(commit)
+                .with(
+                        "changes",
+                        steps.stream()
+                                .map(step -> secrets.change(step.key(), step.before(), step.after()))
+                                .toList());
     }
 
-    private Map<String, Object> entry(JsonObject entry) {
-        List<String> sentences = new ArrayList<>();
-        List<Map<String, Object>> changes = new ArrayList<>();
-        for (JsonObject change : entry.objects("changes")) {
-            ValueChange step = ValueChange.of(change);
-            sentences.add(sentence(change.text("what"), change.text("namespace"), step));
-            Map<String, Object> json = change.select("what", "namespace");
-            json.putAll(
-                    change.text("what").equals(GRANT) || hasOnlyPlaceholders(step)
-                            ? change.select("key", "before", "after")
-                            : Secrets.GUESSED.change(step.key(), step.before(), step.after()));
-            changes.add(json);
-        }
-        rows(entry, "", sentences);
-        Map<String, Object> json = entry.select("revision", "time", "author", "node", "reason");
-        json.put("changes", changes);
-        return json;
+    private Members entry(AuditedCommit entry) {
+        rows(
+                List.of(entry.revision(), inSeconds(entry.time()), entry.author(), entry.reason()),
+                entry.changes().stream().map(HistoryCommand::sentence).toList());
+        return Json.copyOf(entry)
+                .with(
+                        "changes",
+                        entry.changes().stream().map(HistoryCommand::json).toList());
+    }
+
+    private static Members json(AuditChange change) {
+        return change.what().equals(GRANT) || hasOnlyPlaceholders(change)
+                ? Json.copyOf(change)
+                : Json.copyOf(change).withAll(Secrets.GUESSED.change(change.key(), change.before(), change.after()));
     }
 
     /** The key of a grant is a principal, so its name says nothing about secrets. */
-    private static String sentence(String what, String name, ValueChange change) {
+    private static String sentence(AuditChange change) {
+        String what = change.what();
+        String name = change.namespace();
         return switch (what) {
             case GRANT -> "grant on " + name + " for " + change.key() + step(change, "none");
             case "access-mode" -> "access mode" + step(change, AccessMode.OFF.name());
@@ -115,25 +125,21 @@ final class HistoryCommand extends ClusterCommand {
         };
     }
 
-    private static boolean hasOnlyPlaceholders(ValueChange change) {
+    private static boolean hasOnlyPlaceholders(AuditChange change) {
         List<String> texts =
                 Stream.concat(change.before().stream(), change.after().stream()).toList();
         return !texts.isEmpty() && texts.stream().allMatch(PLACEHOLDER.asMatchPredicate());
     }
 
-    private static String step(ValueChange change, String absent) {
+    private static String step(AuditChange change, String absent) {
         return ": " + change.before().orElse(absent) + " -> " + change.after().orElse(absent);
     }
 
     /** A row for each key; the first one also says who, when and why. */
-    private void rows(JsonObject commit, String note, List<String> sentences) {
+    private void rows(List<Object> cause, List<String> sentences) {
         int shown = Math.min(sentences.size(), KEYS_SHOWN);
-        table.row(
-                commit.number("revision"),
-                timeInSeconds(commit),
-                commit.text("author"),
-                commit.text("reason") + note,
-                shown == 0 ? "" : sentences.get(0));
+        table.row(Stream.concat(cause.stream(), Stream.of(shown == 0 ? "" : sentences.get(0)))
+                .toArray());
         for (int i = 1; i < shown; i++) {
             table.row("", "", "", "", sentences.get(i));
         }

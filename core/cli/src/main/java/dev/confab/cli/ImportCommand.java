@@ -3,6 +3,7 @@ package dev.confab.cli;
 import dev.confab.format.ConfigFile;
 import dev.confab.format.ConfigFormat;
 import dev.confab.format.FormatLimits;
+import dev.confab.internal.api.message.WriteMessages.ImportBody;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ final class ImportCommand extends WriteCommand {
         warnOfTemporaryValues(cluster, values);
         ClusterClient.Outgoing outgoing = cluster.sealIfNeeded(namespace, values, isReplacing);
         ApiRequest write = request(isReplacing ? "PUT" : "PATCH", "namespaces", namespace)
-                .withBody("values", outgoing.checked(isDryRun));
+                .withBody(new ImportBody(outgoing.checked(isDryRun)));
         if (isDryRun) {
             return DryRunReport.of(cluster.dryRun(write), outgoing.refusal());
         }
@@ -86,10 +87,11 @@ final class ImportCommand extends WriteCommand {
     /** No difference shows it if the file has the temporary value itself, as an export does. */
     private void warnOfTemporaryValues(ClusterClient cluster, Map<String, String> values) {
         cluster.temporaryValues()
-                .filter(value -> value.text("namespace").equals(namespace) && values.containsKey(value.text("key")))
-                .forEach(value -> program()
-                        .warn(value.text("key")
-                                + " has a temporary value; the import makes the file's value permanent"));
+                .filter(value -> value.namespaces().contains(namespace))
+                .flatMap(value -> value.key().stream())
+                .filter(values::containsKey)
+                .forEach(key ->
+                        program().warn(key + " has a temporary value; the import makes the file's value permanent"));
     }
 
     private void warnOfUnknownProfiles(Set<String> known) {

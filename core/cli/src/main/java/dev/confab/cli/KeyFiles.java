@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.api.message.HistoryMessages.ChangeView;
+import dev.confab.internal.api.message.HistoryMessages.CommitPage;
 import dev.confab.sealing.PublicSealKey;
 import dev.confab.sealing.SealKey;
 import dev.confab.sealing.SealedException;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The private keys that the user gave. Each file is read once, so it may be a pipe. Immutable. */
@@ -86,18 +88,20 @@ record KeyFiles(Map<Path, SealKey> keys) {
     }
 
     private static boolean isInHistory(ClusterClient cluster, SealKey key, String namespace) {
-        for (Optional<String> upTo = Optional.of(""); upTo.isPresent(); ) {
-            JsonObject page = cluster.send(ApiRequest.inNamespace("GET", "history", namespace)
-                    .with("last", PAGE_COMMITS)
-                    .with("upTo", upTo.get()));
+        for (Optional<Long> upTo = Optional.of(cluster.head().revision()); upTo.isPresent(); ) {
+            CommitPage page = cluster.send(
+                    ApiRequest.inNamespace("GET", "history", namespace)
+                            .with("last", PAGE_COMMITS)
+                            .with("upTo", upTo.get()),
+                    CommitPage.class);
             if (isUsed(
                     key,
-                    page.objects("commits").stream()
-                            .flatMap(commit -> commit.objects("changes").stream())
-                            .flatMap(change -> change.findText("before").stream()))) {
+                    page.commits().stream()
+                            .flatMap(commit -> commit.changes().stream())
+                            .flatMap(change -> change.before().stream()))) {
                 return true;
             }
-            upTo = page.findText("next");
+            upTo = page.next();
         }
         return false;
     }
@@ -112,5 +116,13 @@ record KeyFiles(Map<Path, SealKey> keys) {
                 : "no prefix, present value or earlier value has its id (confab sealing lists the ids)";
         return new IllegalArgumentException("the key " + key.id() + " in " + file + " fits no sealed prefix: " + why
                 + "; take it out of --key-file, CONFAB_KEY_FILE or confab.key-file; nothing was done");
+    }
+
+    /** Returns the change with the plaintext of the values that these keys open. */
+    ChangeView open(String namespace, Secrets secrets, ChangeView change) {
+        UnaryOperator<String> open =
+                stored -> secrets.isSealed(stored) ? open(namespace, change.key(), stored) : stored;
+        return new ChangeView(
+                change.key(), change.before().map(open), change.after().map(open));
     }
 }

@@ -1,7 +1,9 @@
 package dev.confab.cli;
 
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.api.message.HistoryMessages.LabelsView;
+import dev.confab.internal.json.Json;
 import java.util.List;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -54,9 +56,9 @@ final class LabelCommand extends WriteCommand {
         if (isRemoving || isMoving || revision != null) {
             throw new IllegalArgumentException("--remove, --move and --revision need the name of a label");
         }
-        JsonObject answer = cluster.send(ApiRequest.inNamespace("GET", "labels", namespace));
+        LabelsView answer = cluster.labels(namespace);
         Table table = new Table("LABEL", "REVISION");
-        answer.textsByName("labels").forEach(table::row);
-        return Report.done(table.toString(), answer.select("namespace", "labels"));
+        new TreeMap<>(answer.labels()).forEach(table::row);
+        return Report.done(table.toString(), Json.copyOf(answer));
     }
 }

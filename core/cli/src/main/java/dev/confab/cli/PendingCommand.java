@@ -1,7 +1,7 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,26 +18,28 @@ final class PendingCommand extends ClusterCommand {
     Report run(ClusterClient cluster) {
         Table table = new Table("ID", "DUE", "AUTHOR", "REASON", "CHANGE");
         List<Map<String, Object>> rows = new ArrayList<>();
-        for (JsonObject pending : cluster.pending()) {
-            Secrets secrets = Secrets.of(pending.is("sealed"));
+        for (PendingView pending : cluster.pending()) {
+            Secrets secrets = Secrets.of(pending.sealed());
             table.row(
-                    pending.text("id"),
-                    pending.text("due"),
-                    pending.text("author"),
-                    pending.text("reason"),
+                    pending.id(),
+                    pending.due(),
+                    pending.author(),
+                    pending.reason(),
                     String.join(", ", changes(pending, secrets::shown)));
-            Map<String, Object> json = pending.select("id", "due", "revision", "author", "node", "reason");
-            json.put("changes", changes(pending, secrets::inJson));
-            rows.add(json);
+            rows.add(Json.object("id", pending.id(), "due", pending.due(), "revision", pending.revision())
+                    .with("author", pending.author())
+                    .with("node", pending.node())
+                    .with("reason", pending.reason())
+                    .with("changes", changes(pending, secrets::inJson)));
         }
         return Report.done(table.toString(), Json.object("pending", rows));
     }
 
-    private static List<String> changes(JsonObject pending, BinaryOperator<String> mask) {
-        return pending.has("changes")
-                ? pending.texts("changes")
-                : List.of(pending.findText("restores")
-                        .map(value -> "back to " + mask.apply(pending.text("key"), value))
+    private static List<String> changes(PendingView pending, BinaryOperator<String> mask) {
+        return pending.changes().isPresent()
+                ? pending.changes().get()
+                : List.of(pending.restores()
+                        .map(value -> "back to " + mask.apply(pending.key().orElseThrow(), value))
                         .orElse("remove"));
     }
 }

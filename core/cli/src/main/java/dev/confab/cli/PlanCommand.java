@@ -1,10 +1,12 @@
 package dev.confab.cli;
 
 import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.ValueMessages.PendingView;
+import dev.confab.internal.api.message.WriteMessages.DryRunView;
+import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
 import dev.confab.internal.directory.ConfigDirectory;
 import dev.confab.internal.directory.NamespaceFiles;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -91,9 +93,9 @@ final class PlanCommand extends ClusterCommand {
             Planner planner = new Planner(files, isPruning);
             PlanFile plan = planner.plan(cluster, path);
             try {
-                JsonObject dryRun = cluster.dryRun(plan.addTo(ApiRequest.of("PATCH", "namespaces")));
+                DryRunView dryRun = cluster.dryRun(plan.addTo(ApiRequest.of("PATCH", "namespaces")));
                 warn(cluster, plan);
-                if (out != null && !dryRun.has("refusal")) {
+                if (out != null && dryRun.refusal().isEmpty()) {
                     plan.write(out);
                 }
                 return report(planner, dryRun);
@@ -106,10 +108,10 @@ final class PlanCommand extends ClusterCommand {
     }
 
     /** A missing right to write is no refusal here: a plan for review often has only {@code READ}. */
-    private Report report(Planner planner, JsonObject dryRun) {
-        Optional<String> refusal =
-                dryRun.findObject("refusal").map(Problem::read).map(Failure::text);
-        List<Diff> differences = Diff.all(dryRun).stream().map(Preview::titled).toList();
+    private Report report(Planner planner, DryRunView dryRun) {
+        Optional<String> refusal = dryRun.refusal().map(Problem::read).map(Failure::text);
+        List<Diff> differences =
+                Diff.all(dryRun.differences()).stream().map(Preview::titled).toList();
         int keys = Diff.keys(differences);
         boolean differs = keys > 0 || refusal.isPresent() || !planner.leftToRollouts.isEmpty();
         String summary = differs
@@ -136,7 +138,7 @@ final class PlanCommand extends ClusterCommand {
 
     private void warn(ClusterClient cluster, PlanFile plan) {
         cluster.temporaryValues().forEach(value -> warnOfTemporary(value, plan));
-        for (String namespace : plan.changing("values")) {
+        for (String namespace : plan.changing(NamespacePatch::newValues)) {
             Map<String, String> changed = new TreeMap<>(files.values().getOrDefault(namespace, Map.of()));
             changed.keySet().retainAll(plan.values(namespace).keySet());
             SealedOption.warnOfSealedTexts(program(), cluster, namespace, changed);
@@ -150,17 +152,16 @@ final class PlanCommand extends ClusterCommand {
         }
     }
 
-    private void warnOfTemporary(JsonObject value, PlanFile plan) {
-        String temporary =
-                value.text("id") + " has a temporary value of " + value.text("author") + " until " + value.text("due");
-        if (plan.values(value.text("namespace")).containsKey(value.text("key"))) {
+    private void warnOfTemporary(PendingView value, PlanFile plan) {
+        String temporary = value.id() + " has a temporary value of " + value.author() + " until " + value.due();
+        if (plan.values(value.namespace().orElseThrow()).containsKey(value.key().orElseThrow())) {
             program().warn(temporary + ", which this plan replaces");
         } else if (files.values()
-                .getOrDefault(value.text("namespace"), Map.of())
-                .containsKey(value.text("key"))) {
+                .getOrDefault(value.namespace().orElseThrow(), Map.of())
+                .containsKey(value.key().orElseThrow())) {
             program()
                     .warn(temporary + ", and will then differ from its file; to keep it: confab pending cancel "
-                            + value.text("id"));
+                            + value.id());
         }
     }
 }

@@ -3,6 +3,8 @@ package dev.confab.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.confab.format.ConfigFile;
+import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
+import dev.confab.internal.api.message.WriteMessages.PatchBody;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.model.Token;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param namespaces as the operation takes them: {@code values} and {@code rules} of each, null for what is removed
  * @param rollouts the ids of all that there were, open or ended
  */
-record PlanFile(String position, Map<String, JsonObject> namespaces, List<String> rollouts) {
+record PlanFile(String position, @Json.Required Map<String, NamespacePatch> namespaces, List<String> rollouts) {
     private static final int FORMAT = 1;
     private static final int BYTES_MAX = 256 << 20;
 
@@ -40,10 +43,9 @@ record PlanFile(String position, Map<String, JsonObject> namespaces, List<String
                         "it is of format " + json.number("confabPlan") + ", and this release reads " + FORMAT);
             }
 
-            return new PlanFile(
-                    Token.parse(json.text("position")).toString(),
-                    json.requireObject("namespaces").objectsByName("namespaces"),
-                    json.texts("rollouts"));
+            PlanFile plan = json.as(PlanFile.class);
+            var unused = Token.parse(plan.position);
+            return plan;
         } catch (IOException | IllegalArgumentException e) {
             throw new RefusedException(file + " must be what confab plan --out wrote, but is not: "
                     + (e instanceof IOException ? e : e.getMessage()));
@@ -63,20 +65,20 @@ record PlanFile(String position, Map<String, JsonObject> namespaces, List<String
 
     /** Returns the request with this plan as its body and its condition. */
     ApiRequest addTo(ApiRequest patch) {
-        return patch.withBody("namespaces", namespaces).ifUnchangedSince(position);
+        return patch.withBody(new PatchBody(namespaces)).ifUnchangedSince(position);
     }
 
     /** The namespaces whose values or rules it changes, as that member says. */
-    List<String> changing(String member) {
+    List<String> changing(Function<NamespacePatch, Map<String, ?>> member) {
         return namespaces.entrySet().stream()
-                .filter(entry -> !entry.getValue().textsOrNulls(member).isEmpty())
+                .filter(entry -> !member.apply(entry.getValue()).isEmpty())
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
     /** The new values of a namespace, with null for a key that is removed. */
     Map<String, @Nullable String> values(String namespace) {
-        return namespaces.containsKey(namespace) ? namespaces.get(namespace).textsOrNulls("values") : Map.of();
+        return namespaces.containsKey(namespace) ? namespaces.get(namespace).newValues() : Map.of();
     }
 
     /** Deletes the file if it is a plan, so that a script cannot go on with it after a later plan was refused. */

@@ -1,6 +1,11 @@
 package dev.confab.cli;
 
 import dev.confab.history.Comparison;
+import dev.confab.internal.api.message.HistoryMessages.ChangeView;
+import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
+import dev.confab.internal.api.message.RolloutMessages.RolloutView;
+import dev.confab.internal.api.message.ValueMessages.Contents;
+import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
 import dev.confab.internal.directory.ConfigDirectory;
 import dev.confab.internal.directory.SchemaFile;
 import dev.confab.internal.json.Json;
@@ -17,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Planner {
     private final ConfigDirectory files;
     private final boolean isPruning;
-    private final Map<String, JsonObject> changes = new TreeMap<>();
+    private final Map<String, NamespacePatch> changes = new TreeMap<>();
 
     /** The namespaces whose values, and whose schemas, have no file. */
     final List<String> leftAlone = new ArrayList<>();
@@ -39,19 +44,19 @@ final class Planner {
 
     /** The position comes first, so a dry run of the plan fails if what was read after it has changed. */
     PlanFile plan(ClusterClient cluster, @Nullable String path) {
-        String position = cluster.head().text("position");
-        List<JsonObject> rollouts = cluster.send(ApiRequest.get("rollouts")).objects("rollouts");
-        Map<String, ClusterClient.Contents> stored = new TreeMap<>();
+        String position = cluster.head().position();
+        List<RolloutView> rollouts = cluster.rollouts();
+        Map<String, Contents> stored = new TreeMap<>();
         cluster.forEachNamespace(path, stored::put);
-        files.namespaces().forEach(namespace -> stored.putIfAbsent(namespace, ClusterClient.Contents.NONE));
+        files.namespaces().forEach(namespace -> stored.putIfAbsent(namespace, Contents.NONE));
         stored.forEach((namespace, present) -> add(namespace, present, rollouts));
         return new PlanFile(
                 position,
                 changes,
-                rollouts.stream().map(rollout -> rollout.text("id")).toList());
+                rollouts.stream().map(rollout -> rollout.id()).toList());
     }
 
-    private void add(String namespace, ClusterClient.Contents present, List<JsonObject> rollouts) {
+    private void add(String namespace, Contents present, List<RolloutView> rollouts) {
         Map<String, String> values = files.values().get(namespace);
         List<Rule> rules = files.rules().get(namespace);
         Map<String, Object> members = Json.object();
@@ -70,21 +75,19 @@ final class Planner {
             schemasLeftAlone.add(namespace);
         }
         if (!members.isEmpty()) {
-            changes.put(namespace, JsonObject.of(members));
+            changes.put(namespace, JsonObject.of(members).as(NamespacePatch.class));
         }
     }
 
     /** To write a candidate would give it to everybody at once. */
-    private void leaveTo(JsonObject rollout, String namespace, Map<String, @Nullable String> changed) {
-        for (JsonObject difference : rollout.objects("differences")) {
-            for (JsonObject candidate : difference.text("namespace").equals(namespace)
-                    ? difference.objects("changes")
-                    : List.<JsonObject>of()) {
-                if (changed.remove(
-                        candidate.text("key"), candidate.findText("after").orElse(null))) {
+    private void leaveTo(RolloutView rollout, String namespace, Map<String, @Nullable String> changed) {
+        for (DifferenceView difference : rollout.differences()) {
+            for (ChangeView candidate :
+                    difference.namespace().equals(namespace) ? difference.changes() : List.<ChangeView>of()) {
+                if (changed.remove(candidate.key(), candidate.after().orElse(null))) {
                     leftToRollouts
-                            .computeIfAbsent(rollout.text("id"), absent -> new ArrayList<>())
-                            .add(namespace + ":" + candidate.text("key"));
+                            .computeIfAbsent(rollout.id(), absent -> new ArrayList<>())
+                            .add(namespace + ":" + candidate.key());
                 }
             }
         }

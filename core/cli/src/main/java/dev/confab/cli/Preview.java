@@ -1,6 +1,6 @@
 package dev.confab.cli;
 
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import java.util.List;
 
 /**
@@ -11,13 +11,13 @@ import java.util.List;
 record Preview(String position, long revision, List<Diff> differences, RolloutNotices rollouts) {
     /** Makes a dry run, and throws what the write would fail with. */
     static Preview of(ClusterClient cluster, ApiRequest write) {
-        JsonObject dryRun = cluster.dryRun(write);
+        DryRunView dryRun = cluster.dryRun(write);
         DryRunReport.refusal(dryRun).ifPresent(refusal -> {
             throw refusal;
         });
-        List<Diff> differences = Diff.all(dryRun).stream().map(Preview::titled).toList();
-        return new Preview(
-                dryRun.text("position"), dryRun.number("revision"), differences, RolloutNotices.ofDryRun(dryRun));
+        List<Diff> differences =
+                Diff.all(dryRun.differences()).stream().map(Preview::titled).toList();
+        return new Preview(dryRun.position(), dryRun.revision(), differences, RolloutNotices.ofDryRun(dryRun));
     }
 
     /** Removes "(dry run)" from its title, since it is going to be written. */

@@ -1,11 +1,16 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.message.WriteMessages.ChangeBody;
+import dev.confab.internal.api.message.WriteMessages.ConditionBody;
+import dev.confab.internal.api.message.WriteMessages.TransactionBody;
 import dev.confab.internal.json.Json;
 import dev.confab.model.Limit;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,25 +75,24 @@ final class PutCommand extends WriteCommand {
         sealed.check(cluster, namespace);
         Map<String, String> values = Map.of(key, text(cluster));
         SealedOption.warnOfSealedTexts(program(), cluster, namespace, values);
+        Optional<String> text = Optional.ofNullable(
+                cluster.sealIfNeeded(namespace, values, false).checked(false).get(key));
         ApiRequest write = request("POST", "transactions")
-                .withBody(
-                        "changes",
-                                List.of(Json.object(
-                                        "namespace",
-                                        namespace,
-                                        "key",
-                                        key,
-                                        "value",
-                                        cluster.sealIfNeeded(namespace, values, false)
-                                                .checked(false)
-                                                .get(key),
-                                        "expiresAfter",
-                                        expiresAfter)),
-                        "conditions",
-                                version == null
-                                        ? null
-                                        : List.of(Json.object("namespace", namespace, "key", key, "version", version)),
-                        "effectiveAt", effectiveAt == null ? null : PastMoment.instant(effectiveAt));
+                .withBody(new TransactionBody(
+                        version == null
+                                ? List.of()
+                                : List.of(new ConditionBody(
+                                        namespace, Optional.of(key), Optional.of(version), Optional.empty())),
+                        List.of(new ChangeBody(
+                                namespace,
+                                key,
+                                text,
+                                Optional.ofNullable(expiresAfter).map(Duration::toString),
+                                false)),
+                        false,
+                        Optional.ofNullable(effectiveAt)
+                                .map(PastMoment::instant)
+                                .map(Instant::toString)));
         return effectiveAt == null
                 ? report(cluster, cluster.write(write, List.of(namespace)))
                 : schedule(cluster, write);
@@ -130,7 +134,7 @@ final class PutCommand extends WriteCommand {
 
     /** Each cluster has its own limits. */
     private void requireSize(ClusterClient cluster, int size) {
-        long max = cluster.head().number("valueBytesMax");
+        long max = cluster.head().valueBytesMax();
         if (size > max) {
             throw new RefusedException(Limit.VALUE_BYTES + " allows at most " + max + ", and the value of " + key
                     + " has " + size + " bytes or more; make it smaller or split it");

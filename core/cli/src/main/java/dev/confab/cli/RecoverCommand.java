@@ -3,6 +3,7 @@ package dev.confab.cli;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.Recovery;
+import dev.confab.gossip.wire.PeerId;
 import dev.confab.history.HistoryOptions;
 import dev.confab.internal.json.Json;
 import dev.confab.model.NoQuorumException;
@@ -167,7 +168,7 @@ final class RecoverCommand extends ProgramCommand {
                 "heard",
                 heard,
                 "silentVoters",
-                recovered.silent(),
+                recovered.silent().stream().map(PeerId::name).toList(),
                 "rollouts",
                 recovered.rollouts(),
                 "accessMode",

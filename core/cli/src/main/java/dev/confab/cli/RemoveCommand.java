@@ -1,7 +1,9 @@
 package dev.confab.cli;
 
-import dev.confab.internal.json.Json;
+import dev.confab.internal.api.message.WriteMessages.ChangeBody;
+import dev.confab.internal.api.message.WriteMessages.TransactionBody;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -23,14 +25,11 @@ final class RemoveCommand extends WriteCommand {
     @Override
     Report run(ClusterClient cluster) {
         approval.limitToNamedKeys();
+        List<ChangeBody> changes = keys.stream()
+                .map(key -> new ChangeBody(namespace, key, Optional.empty(), Optional.empty(), true))
+                .toList();
         ApiRequest write = request("POST", "transactions")
-                .withBody(
-                        "changes",
-                        keys.stream()
-                                .map(key -> Json.object("namespace", namespace, "key", key, "remove", true))
-                                .toList(),
-                        "onlyIfChanged",
-                        true);
+                .withBody(new TransactionBody(List.of(), changes, true, Optional.empty()));
         return report(cluster, approval.write(cluster, program(), namespace, write));
     }
 }

@@ -1,6 +1,9 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.message.WriteMessages.RollbackBody;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,11 +37,9 @@ final class RollbackCommand extends WriteCommand {
         cluster.awaitHistory();
         String fixed = PastMoment.fixed(moment);
         // A label is looked up now, since it may be moved while the question waits.
-        String to = cluster.send(ApiRequest.inNamespace("GET", "labels", namespace))
-                .textsByName("labels")
-                .getOrDefault(fixed, fixed);
+        String to = Objects.toString(cluster.labels(namespace).labels().get(fixed), fixed);
         ApiRequest write = request("POST", "rollbacks", namespace)
-                .withBody("to", to, "keys", keys.isEmpty() ? null : keys, "withRules", isWithRules);
+                .withBody(new RollbackBody(to, keys.isEmpty() ? Optional.empty() : Optional.of(keys), isWithRules));
         return isPreview
                 ? DryRunReport.of(cluster.dryRun(write))
                 : report(cluster, approval.write(cluster, program(), namespace, write));

@@ -1,11 +1,10 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.message.RolloutMessages.RolloutView;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.json.Members;
 import dev.confab.internal.text.Escapes;
-import dev.confab.rollout.RolloutPhase;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -27,46 +26,39 @@ final class RolloutCommand extends ClusterCommand {
     @Override
     Report run(ClusterClient cluster) {
         Table table = new Table("ID", "NAMESPACES", "PROGRESS", "AUDIENCE", "AUTHOR", "REASON", "NOTE");
-        List<JsonObject> all = cluster.send(ApiRequest.get("rollouts")).objects("rollouts");
+        List<RolloutView> all = cluster.rollouts();
         all.forEach(each -> table.row(
-                each.text("id"),
-                String.join(", ", each.texts("namespaces")),
-                each.text("progress"),
+                each.id(),
+                String.join(", ", each.namespaces()),
+                each.progress(),
                 audience(each),
-                each.text("author"),
-                each.text("reason"),
-                each.text("note")));
+                each.author(),
+                each.reason(),
+                each.note()));
         return Report.done(
                 table.toString(),
                 Json.object("rollouts", all.stream().map(RolloutCommand::json).toList()));
     }
 
-    static RolloutPhase phase(JsonObject rollout) {
-        return RolloutPhase.valueOf(rollout.text("phase").toUpperCase(Locale.ROOT));
+    static Members json(RolloutView rollout) {
+        return Json.object("id", rollout.id(), "phase", rollout.phase(), "step", rollout.step())
+                .with("steps", rollout.steps())
+                .with("audience", rollout.audience())
+                .with("labels", rollout.labels())
+                .with("observationMillis", rollout.observationMillis())
+                .with("started", rollout.started())
+                .with("namespaces", rollout.namespaces())
+                .with("author", rollout.author())
+                .with("reason", rollout.reason())
+                .with("revision", rollout.revision())
+                .with("note", rollout.note())
+                .with("changes", Diff.jsonByNamespace(Diff.all(rollout.differences())))
+                .with("nodes", rollout.nodes());
     }
 
-    static Map<String, Object> json(JsonObject rollout) {
-        Map<String, Object> json = rollout.select(
-                "id",
-                "phase",
-                "step",
-                "steps",
-                "audience",
-                "labels",
-                "observationMillis",
-                "started",
-                "namespaces",
-                "author",
-                "reason",
-                "revision",
-                "note");
-        json.putAll(Json.object("changes", Diff.jsonByNamespace(Diff.all(rollout)), "nodes", rollout.texts("nodes")));
-        return json;
-    }
-
-    private static String audience(JsonObject rollout) {
-        Map<String, String> labels = rollout.textsByName("labels");
-        return rollout.text("audience")
+    private static String audience(RolloutView rollout) {
+        Map<String, String> labels = rollout.labels();
+        return rollout.audience()
                 + (labels.isEmpty()
                         ? ""
                         : " with "
@@ -76,8 +68,8 @@ final class RolloutCommand extends ClusterCommand {
     }
 
     /** Adds a warning if holders may not have heard of an abort. */
-    static Report withCutOffHolders(Report report, JsonObject rollout) {
-        List<String> nodes = rollout.texts("cutOffHolders");
+    static Report withCutOffHolders(Report report, RolloutView rollout) {
+        List<String> nodes = rollout.cutOffHolders();
         return nodes.isEmpty()
                 ? report
                 : report.with(

@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.api.message.RolloutMessages.RolloutView;
+import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.text.Escapes;
 import dev.confab.rollout.RolloutPhase;
 import picocli.CommandLine.Command;
@@ -15,17 +16,17 @@ abstract class RolloutControlCommand extends WriteCommand {
     /** The name of the command is that of the action. */
     @Override
     final Report run(ClusterClient cluster) {
-        ApiRequest status = ApiRequest.get("rollouts", id);
-        long step = wait.isGiven() ? requestedStep(cluster.send(status).number("step")) : 0;
-        JsonObject answer =
-                cluster.send(writeOptions.addTo(ApiRequest.of("POST", "rollouts", id, "actions", spec().name())));
-        JsonObject rollout = cluster.send(status);
-        Written written = new Written(rollout.texts("namespaces"), answer);
-        Report report = step > 0 && RolloutCommand.phase(rollout) != RolloutPhase.PROMOTED
+
+        long step = wait.isGiven() ? requestedStep(cluster.rollout(id).step()) : 0;
+        WriteView answer = cluster.send(
+                writeOptions.addTo(ApiRequest.of("POST", "rollouts", id, "actions", spec().name())), WriteView.class);
+        RolloutView rollout = cluster.rollout(id);
+        Written written = new Written(rollout.namespaces(), answer);
+        Report report = step > 0 && rollout.phase() != RolloutPhase.PROMOTED
                 ? wait.reportStep(cluster, program(), written.report(), new WaitOption.AwaitedStep(id, step))
                 : report(cluster, written);
-        JsonObject latest = wait.isGiven() ? cluster.send(status) : rollout;
-        String summary = latest.text("summary");
+        RolloutView latest = wait.isGiven() ? cluster.rollout(id) : rollout;
+        String summary = latest.summary();
         Report done = new Report(
                 report.exitCode(), report.text() + Escapes.line(summary) + "\n", report.complaint(), report.json());
         return RolloutCommand.withCutOffHolders(done, latest);

@@ -1,7 +1,10 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
+import dev.confab.internal.api.message.RolloutMessages.RolloutView;
+import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.json.Members;
 import dev.confab.internal.text.Escapes;
 import java.util.Collection;
 import java.util.Collections;
@@ -16,28 +19,24 @@ import java.util.stream.Stream;
  *
  * @param verb what happens to the aborted ones, such as {@code this would abort}
  */
-record RolloutNotices(String verb, List<JsonObject> aborted, List<JsonObject> open) {
+record RolloutNotices(String verb, List<RolloutNotice> aborted, List<RolloutNotice> open) {
     /** For a command that aborts none. */
     static RolloutNotices of(ClusterClient cluster, Collection<String> namespaces) {
         return new RolloutNotices(
                 "",
                 List.of(),
                 cluster.openRollouts().stream()
-                        .filter(rollout -> !Collections.disjoint(rollout.texts("namespaces"), namespaces))
+                        .map(RolloutView::notice)
+                        .filter(rollout -> !Collections.disjoint(rollout.namespaces(), namespaces))
                         .toList());
     }
 
-    /** Takes them from the answer to a write. */
-    static RolloutNotices of(String verb, JsonObject answer) {
-        return new RolloutNotices(verb, answer.objects("abortedRollouts"), answer.objects("openRollouts"));
-    }
-
-    static RolloutNotices ofDryRun(JsonObject dryRun) {
-        return of("this would abort", dryRun);
+    static RolloutNotices ofDryRun(DryRunView dryRun) {
+        return new RolloutNotices("this would abort", dryRun.abortedRollouts(), dryRun.openRollouts());
     }
 
     List<String> abortedIds() {
-        return aborted.stream().map(rollout -> rollout.text("id")).toList();
+        return aborted.stream().map(rollout -> rollout.id()).toList();
     }
 
     /** A line for each rollout. */
@@ -55,32 +54,31 @@ record RolloutNotices(String verb, List<JsonObject> aborted, List<JsonObject> op
                 "abortedRollouts",
                         aborted.isEmpty()
                                 ? null
-                                : aborted.stream()
-                                        .map(rollout -> rollout.select("id", "namespaces", "author"))
-                                        .toList(),
+                                : aborted.stream().map(RolloutNotices::jsonOf).toList(),
                 "openRollouts",
                         open.isEmpty()
                                 ? null
                                 : open.stream().map(RolloutNotices::openJson).toList());
     }
 
-    private static String staysOpen(JsonObject rollout) {
-        return name(rollout) + " stays open (" + rollout.text("progress") + "), so some " + rollout.text("audience")
+    private static String staysOpen(RolloutNotice rollout) {
+        return name(rollout) + " stays open (" + rollout.progress() + "), so some " + rollout.audience()
                 + " may get its candidates in place of the stable values; to end it: " + abortCommand(rollout);
     }
 
-    private static String name(JsonObject rollout) {
-        return "rollout " + rollout.text("id") + " of " + rollout.text("author") + " in "
-                + String.join(", ", rollout.texts("namespaces"));
+    private static String name(RolloutNotice rollout) {
+        return "rollout " + rollout.id() + " of " + rollout.author() + " in " + String.join(", ", rollout.namespaces());
     }
 
-    private static String abortCommand(JsonObject rollout) {
-        return "confab rollout abort " + rollout.text("id");
+    private static String abortCommand(RolloutNotice rollout) {
+        return "confab rollout abort " + rollout.id();
     }
 
-    private static Map<String, Object> openJson(JsonObject rollout) {
-        Map<String, Object> json = rollout.select("id", "namespaces", "author", "progress");
-        json.put("abort", abortCommand(rollout));
-        return json;
+    private static Map<String, Object> openJson(RolloutNotice rollout) {
+        return jsonOf(rollout).with("progress", rollout.progress()).with("abort", abortCommand(rollout));
+    }
+
+    private static Members jsonOf(RolloutNotice rollout) {
+        return Json.object("id", rollout.id(), "namespaces", rollout.namespaces(), "author", rollout.author());
     }
 }

@@ -1,10 +1,13 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
+import dev.confab.internal.api.message.RolloutMessages.RolloutBody;
 import dev.confab.internal.text.Escapes;
 import dev.confab.rollout.Audience;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -34,25 +37,14 @@ final class RolloutOptions {
     }
 
     /** Returns the request with a body that starts a rollout of those changes, by namespace. */
-    ApiRequest addTo(ApiRequest start, Map<String, ?> namespaces, List<String> steps) {
+    ApiRequest addTo(ApiRequest start, Map<String, CandidatesBody> namespaces, List<String> steps) {
         Audience audience = Audience.nodes();
         for (String label : labels) {
             Map.Entry<String, String> pair = pair(label, Escapes.line(label));
             audience = audience.label(pair.getKey(), pair.getValue());
         }
-        return start.withBody(
-                "namespaces",
-                namespaces,
-                "steps",
-                steps,
-                "observe",
-                observation,
-                "paused",
-                isPaused,
-                "requests",
-                isForRequests,
-                "labels",
-                audience.labels());
+        Optional<String> observe = Optional.ofNullable(observation).map(Duration::toString);
+        return start.withBody(new RolloutBody(namespaces, steps, observe, isPaused, isForRequests, audience.labels()));
     }
 
     /** The error has {@code shown} in place of the text, which may be a secret. */

@@ -1,7 +1,8 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.message.RolloutMessages.EvidenceView;
+import dev.confab.internal.api.message.RolloutMessages.RolloutView;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,27 +20,26 @@ final class RolloutShowCommand extends ClusterCommand {
 
     @Override
     Report run(ClusterClient cluster) {
-        JsonObject evidence = cluster.send(ApiRequest.get("rollouts", id, "evidence"));
-        JsonObject rollout = cluster.send(ApiRequest.get("rollouts", id));
+        EvidenceView evidence = cluster.evidence(id);
+        RolloutView rollout = cluster.rollout(id);
         Table table = new Table("NODE", "HAS IT", "STATE");
         findings(evidence).forEach((node, finding) -> table.row(node, "yes", finding));
-        rollout.textsByName("otherNodes").forEach((node, why) -> table.row(node, "no", why));
+        rollout.otherNodes().forEach((node, why) -> table.row(node, "no", why));
         Map<String, Object> json = RolloutCommand.json(rollout);
-        json.putAll(Json.object("evidence", evidence, "otherNodes", rollout.object("otherNodes")));
+        json.putAll(Json.object("evidence", evidence, "otherNodes", rollout.otherNodes()));
         Report shown = Report.done(
-                Escapes.line(rollout.text("summary")) + "\n" + Diff.text(Diff.all(rollout))
-                        + (RolloutCommand.phase(rollout).isOpen() ? table : ""),
+                Escapes.line(rollout.summary()) + "\n" + Diff.text(Diff.all(rollout.differences()))
+                        + (rollout.phase().isOpen() ? table : ""),
                 json);
         return RolloutCommand.withCutOffHolders(shown, rollout);
     }
 
-    private static Map<String, String> findings(JsonObject evidence) {
+    private static Map<String, String> findings(EvidenceView evidence) {
         Map<String, String> findings = new TreeMap<>();
-        evidence.textsByName("wellMillis")
-                .forEach((node, millis) -> findings.put(node, "well for " + (Long.parseLong(millis) / 1000) + " s"));
-        evidence.textsByName("unwell").forEach((node, fault) -> findings.put(node, "unwell: " + fault));
-        evidence.texts("pending").forEach(node -> findings.put(node, "not applied yet"));
-        evidence.texts("silent").forEach(node -> findings.put(node, "silent"));
+        evidence.wellMillis().forEach((node, millis) -> findings.put(node, "well for " + (millis / 1000) + " s"));
+        evidence.unwell().forEach((node, fault) -> findings.put(node, "unwell: " + fault));
+        evidence.pending().forEach(node -> findings.put(node, "not applied yet"));
+        evidence.silent().forEach(node -> findings.put(node, "silent"));
         return findings;
     }
 }

@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -61,8 +62,9 @@ final class RolloutStartCommand extends WriteCommand {
         }
         removed.forEach(key -> changes.put(key, null));
         ClusterClient.Outgoing outgoing = cluster.sealIfNeeded(namespace, changes, false);
-        ApiRequest start = options.addTo(
-                request("POST", "rollouts"), Map.of(namespace, Map.of("values", outgoing.checked(isPreview))), steps);
+        changes.putAll(outgoing.checked(isPreview));
+        ApiRequest start =
+                options.addTo(request("POST", "rollouts"), Map.of(namespace, new CandidatesBody(changes)), steps);
         if (!isPreview) {
             return startRollout(cluster, start).with(RolloutNotices.of(cluster, List.of(namespace)));
         }

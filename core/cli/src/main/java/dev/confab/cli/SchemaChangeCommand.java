@@ -1,11 +1,14 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.message.ValueMessages.ViolationView;
+import dev.confab.internal.api.message.WriteMessages.DryRunView;
+import dev.confab.internal.api.message.WriteMessages.RulesBody;
 import dev.confab.internal.directory.SchemaFile;
-import dev.confab.internal.json.JsonObject;
 import dev.confab.schema.Rule;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -56,12 +59,13 @@ abstract class SchemaChangeCommand extends WriteCommand {
             if (rules.isEmpty()) {
                 throw new RefusedException(name + " has no rule; nothing was written");
             }
-            Map<String, String> stored = cluster.rules(super.namespace);
+            Map<String, String> stored = cluster.schema(super.namespace).rules();
             return change(
                     cluster,
                     request(isReplacing ? "PUT" : "PATCH", "schemas", super.namespace)
                             .with("force", isForced)
-                            .withBody("rules", SchemaFile.texts(rules, stored)));
+                            .withBody(new RulesBody(
+                                    new TreeMap<String, @Nullable String>(SchemaFile.texts(rules, stored)))));
         }
     }
 
@@ -78,23 +82,21 @@ abstract class SchemaChangeCommand extends WriteCommand {
         Report run(ClusterClient cluster) {
             Map<String, @Nullable String> removals = new TreeMap<>();
             targets.forEach(target -> removals.put(target, null));
-            return change(cluster, request("PATCH", "schemas", super.namespace).withBody("rules", removals));
+            return change(cluster, request("PATCH", "schemas", super.namespace).withBody(new RulesBody(removals)));
         }
     }
 
     final Report change(ClusterClient cluster, ApiRequest write) {
         if (isDryRun) {
-            JsonObject dryRun = cluster.dryRun(write);
-            return withBreaches(DryRunReport.of(dryRun), dryRun);
+            DryRunView dryRun = cluster.dryRun(write);
+            return withBreaches(DryRunReport.of(dryRun), dryRun.breaches());
         }
         Written written = approval.write(cluster, program(), namespace, write);
-        return withBreaches(report(cluster, written), written.answer());
+        return withBreaches(report(cluster, written), written.answer().breaches());
     }
 
     /** Only a change that is forced has any. */
-    private static Report withBreaches(Report report, JsonObject answer) {
-        return answer.has("breaches")
-                ? SchemaCommand.withBreaches(report, Failure.violations(answer, "breaches"))
-                : report;
+    private static Report withBreaches(Report report, Optional<List<ViolationView>> breaches) {
+        return breaches.map(found -> SchemaCommand.withBreaches(report, found)).orElse(report);
     }
 }

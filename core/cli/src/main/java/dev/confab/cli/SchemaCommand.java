@@ -1,9 +1,10 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.message.ValueMessages.SchemaView;
+import dev.confab.internal.api.message.ValueMessages.ViolationView;
 import dev.confab.internal.directory.SchemaFile;
 import dev.confab.internal.directory.SchemaLine;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
 import dev.confab.schema.KeyRule;
@@ -34,9 +35,9 @@ final class SchemaCommand extends ClusterCommand {
         if (namespace == null) {
             throw new IllegalArgumentException("a NAMESPACE must be given; see confab schema --help");
         }
-        JsonObject schema = cluster.send(ApiRequest.inNamespace("GET", "schemas", namespace));
-        List<Rule> rules = schema.object("rules").members().keySet().stream()
-                .map(target -> Rule.parse(target, schema.object("rules").text(target)))
+        SchemaView schema = cluster.schema(namespace);
+        List<Rule> rules = schema.rules().entrySet().stream()
+                .map(rule -> Rule.parse(rule.getKey(), rule.getValue()))
                 .toList();
         boolean isCheckedHere =
                 cluster.member().isEmpty() && cluster.sealKey(namespace).isPresent(); // the API decrypts nothing
@@ -52,13 +53,18 @@ final class SchemaCommand extends ClusterCommand {
                         rules.stream().map(this::json).toList()));
         return withBreaches(
                         report,
-                        isCheckedHere ? cluster.sealing(namespace).breaches() : Failure.violations(schema, "breaches"))
+                        isCheckedHere
+                                ? ViolationView.of(cluster.sealing(namespace).breaches())
+                                : schema.breaches())
                 .with(note(namespace, rules), Map.of());
     }
 
     /** Adds the values that break the schema. */
-    static Report withBreaches(Report report, List<Violation> violations) {
-        List<Violation> breaches = violations.stream().map(Failure::shown).toList();
+    static Report withBreaches(Report report, List<ViolationView> violations) {
+        List<Violation> breaches = violations.stream()
+                .map(ViolationView::toViolation)
+                .map(Failure::shown)
+                .toList();
         return report.with(
                 breaches.stream()
                         .map(breach ->

@@ -1,7 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.gossip.wire.Address;
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.api.message.NodeMessages.NodeView;
 import java.net.InetSocketAddress;
 import java.util.List;
 
@@ -11,18 +11,18 @@ final class SilentSeeds {
     private SilentSeeds() {}
 
     /** Returns them as they are written. Takes the nodes of a status. May ask the resolver. */
-    static List<String> of(List<String> seeds, List<JsonObject> nodes) {
+    static List<String> of(List<String> seeds, List<NodeView> nodes) {
         return seeds.stream()
                 .filter(seed ->
-                        nodes.stream().noneMatch(node -> !node.text("state").equals("silent") && isSame(seed, node)))
+                        nodes.stream().noneMatch(node -> !node.state().equals(NodeView.SILENT) && isSame(seed, node)))
                 .toList();
     }
 
-    private static boolean isSame(String seed, JsonObject node) {
+    private static boolean isSame(String seed, NodeView node) {
         int equals = seed.indexOf('=');
         return equals < 0
-                ? place(seed).equals(place(node.text("address")))
-                : seed.substring(0, equals).equals(node.text("node"));
+                ? place(seed).equals(place(node.address()))
+                : seed.substring(0, equals).equals(node.node());
     }
 
     private static InetSocketAddress place(String text) {

@@ -1,7 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.internal.api.ApiLimits;
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.api.message.NodeMessages.StatusView;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -30,11 +30,14 @@ final class StatusCommand extends ClusterCommand {
 
     @Override
     Report run(ClusterClient cluster) {
-        JsonObject status = cluster.send(ApiRequest.get("status")
-                .with("wait", Math.min(wait.toMillis(), ApiLimits.STATUS_WAIT_MAX.toMillis()) + "ms"));
+        StatusView status = cluster.send(
+                ApiRequest.get("status")
+                        .with("wait", Math.min(wait.toMillis(), ApiLimits.STATUS_WAIT_MAX.toMillis()) + "ms"),
+                StatusView.class);
         List<String> seeds = cluster.member().isPresent() ? program().settings().seeds() : List.of();
-        StatusReport report = new StatusReport(status, SilentSeeds.of(seeds, status.objects("nodes")));
+        StatusReport report = new StatusReport(status, SilentSeeds.of(seeds, status.nodes()));
         int exitCode = isChecking && !report.problems().isEmpty() ? ExitCode.REFUSED : ExitCode.DONE;
-        return new Report(status.has("leader") ? exitCode : ExitCode.NO_QUORUM, report.text(), "", report.json());
+        return new Report(
+                status.leader().isPresent() ? exitCode : ExitCode.NO_QUORUM, report.text(), "", report.json());
     }
 }

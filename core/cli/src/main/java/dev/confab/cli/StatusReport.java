@@ -1,8 +1,9 @@
 package dev.confab.cli;
 
 import dev.confab.access.AccessMode;
+import dev.confab.internal.api.message.NodeMessages.NodeView;
+import dev.confab.internal.api.message.NodeMessages.StatusView;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
 import java.util.List;
@@ -12,38 +13,40 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The answer of the status operation, for people. Immutable. */
-record StatusReport(JsonObject status, List<String> silentSeeds) {
+record StatusReport(StatusView status, List<String> silentSeeds) {
     /** How many problems, and how many notes, are printed as text. */
     static final int LINES_MAX = 30;
 
     /** The node's own problem is in the words of the command line. */
     List<String> problems() {
-        Optional<String> own = status.findText("problem");
-        return status.texts("problems").stream()
+        Optional<String> own = status.problem();
+        return status.problems().stream()
                 .map(problem -> own.equals(Optional.of(problem)) ? Failure.withOptionNames(problem) : problem)
                 .toList();
     }
 
     String text() {
-        AccessMode mode = AccessMode.valueOf(status.text("access").toUpperCase(Locale.ROOT));
-        return "revision " + status.number("revision") + ", led by "
-                + status.findText("leader").orElse("nobody") + "\n"
+        AccessMode mode = AccessMode.valueOf(status.access().toUpperCase(Locale.ROOT));
+        return "revision " + status.revision() + ", led by "
+                + status.leader().orElse("nobody") + "\n"
                 + (mode == AccessMode.OFF ? "" : GrantTexts.line(mode))
-                + lines("", status.findText("placement").stream().toList()) + lines("problem: ", problems())
-                + lines("note: ", status.texts("notes")) + "\n" + table();
+                + lines("", status.placement().stream().toList()) + lines("problem: ", problems())
+                + lines("note: ", status.notes()) + "\n" + table();
     }
 
     Map<String, Object> json() {
-        Map<String, Object> json =
-                status.select("revision", "leader", "rules", "access", "unprotected", "problem", "nodes");
-        json.putAll(Json.object()
+        return Json.object("revision", status.revision(), "leader", status.leader(), "rules", status.rules())
+                .with("access", status.access())
+                .with("unprotected", status.unprotected())
+                .with("problem", status.problem())
+                .with("nodes", status.nodes())
                 .with("silentSeeds", silentSeeds)
-                .with("voters", status.texts("voters"))
-                .with("survives", status.texts("survives"))
-                .with("fatalLosses", status.texts("fatalLosses"))
-                .with("problems", problems())
-                .with("notes", status.texts("notes")));
-        return json;
+                .with("voters", status.voters())
+                .with("survives", status.survives())
+                .with("fatalLosses", status.fatalLosses())
+                .with("problems", status.problems())
+                .with("notes", status.notes())
+                .with("problemCodes", status.problemCodes());
     }
 
     static String lines(String prefix, List<String> texts) {
@@ -56,27 +59,25 @@ record StatusReport(JsonObject status, List<String> silentSeeds) {
 
     /** The last cell is dropped by a table without that column. */
     private Table table() {
-        String titles =
-                "NODE ROLE STATE REVISION BEHIND HEARD ADDRESS" + (status.is("protected") ? " CERTIFICATE" : "");
+        String titles = "NODE ROLE STATE REVISION BEHIND HEARD ADDRESS" + (status.isProtected() ? " CERTIFICATE" : "");
         Table table = new Table(titles.split(" ", -1));
-        List<JsonObject> nodes = status.objects("nodes");
-        for (JsonObject node : nodes) {
-            String heard = node.has("heardMillisAgo")
-                    ? (node.number("heardMillisAgo") / 1000) + " s ago"
-                    : node.text("state").equals("silent") ? "never" : "not yet";
+        List<NodeView> nodes = status.nodes();
+        for (NodeView node : nodes) {
+            String heard = node.heardMillisAgo().isPresent()
+                    ? (node.heardMillisAgo().get() / 1000) + " s ago"
+                    : node.state().equals(NodeView.SILENT) ? "never" : "not yet";
             table.row(
-                    node.text("node"),
-                    node.text("role"),
-                    node.text("state"),
-                    node.findText("revision").orElse("?"),
-                    node.findText("behind").orElse("?"),
+                    node.node(),
+                    node.role(),
+                    node.state(),
+                    node.revision().map(String::valueOf).orElse("?"),
+                    node.behind().map(String::valueOf).orElse("?"),
                     heard,
-                    node.text("address"),
-                    node.findText("certificate").orElse("?"));
+                    node.address(),
+                    node.certificate().orElse("?"));
         }
         silentSeeds.stream()
-                .filter(seed ->
-                        nodes.stream().noneMatch(node -> node.text("address").equals(seed)))
+                .filter(seed -> nodes.stream().noneMatch(node -> node.address().equals(seed)))
                 .forEach(seed -> table.row("?", "seed", "silent", "?", "?", "never", seed, "?"));
         return table;
     }

@@ -1,7 +1,8 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.message.RolloutMessages.EvidenceView;
+import dev.confab.internal.api.message.RolloutMessages.RolloutView;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
 import dev.confab.rollout.RolloutPhase;
@@ -18,16 +19,18 @@ import java.util.stream.Stream;
  *
  * @param isReached whether the evidence is of the awaited step, or of a later one
  */
-record StepReport(JsonObject rollout, boolean isReached, JsonObject evidence) {
+record StepReport(RolloutView rollout, boolean isReached, EvidenceView evidence) {
     private static final String ASK_AGAIN = "200ms";
 
     /** Waits until the nodes of that step have applied the candidates, one is unwell, the rollout has ended, or the time is over. */
     static StepReport await(ClusterClient cluster, String id, long step, Duration atMost) {
         long untilNanos = System.nanoTime() + atMost.toNanos();
         ApiRequest status = ApiRequest.get("rollouts", id);
-        for (JsonObject before = cluster.send(status); ; before = cluster.send(status.with("wait", ASK_AGAIN))) {
-            JsonObject evidence = cluster.send(ApiRequest.get("rollouts", id, "evidence"));
-            StepReport report = new StepReport(cluster.send(status), before.number("step") >= step, evidence);
+        for (RolloutView before = cluster.rollout(id);
+                ;
+                before = cluster.send(status.with("wait", ASK_AGAIN), RolloutView.class)) {
+            EvidenceView evidence = cluster.evidence(id);
+            StepReport report = new StepReport(cluster.rollout(id), before.step() >= step, evidence);
             if (report.exitCode() != ExitCode.NO_QUORUM || System.nanoTime() - untilNanos >= 0) {
                 return report;
             }
@@ -40,8 +43,8 @@ record StepReport(JsonObject rollout, boolean isReached, JsonObject evidence) {
     }
 
     private int exitCode() {
-        RolloutPhase phase = RolloutCommand.phase(rollout);
-        if (phase == RolloutPhase.ABORTED || !evidence.textsByName("unwell").isEmpty()) {
+        RolloutPhase phase = rollout.phase();
+        if (phase == RolloutPhase.ABORTED || !evidence.unwell().isEmpty()) {
             return ExitCode.REFUSED;
         }
         boolean isApplied = isReached && !well().isEmpty() && missing().isEmpty();
@@ -49,26 +52,25 @@ record StepReport(JsonObject rollout, boolean isReached, JsonObject evidence) {
     }
 
     private Set<String> well() {
-        return evidence.textsByName("wellMillis").keySet();
+        return evidence.wellMillis().keySet();
     }
 
     private List<String> missing() {
-        return Stream.concat(evidence.texts("pending").stream(), evidence.texts("silent").stream())
+        return Stream.concat(evidence.pending().stream(), evidence.silent().stream())
                 .toList();
     }
 
     private String complaint() {
         List<String> lines = new ArrayList<>();
-        evidence.textsByName("unwell")
-                .forEach((node, fault) -> lines.add(node + " is unwell, so the leader aborts it: " + fault));
-        if (!RolloutCommand.phase(rollout).isOpen()) {
-            lines.add("rollout " + rollout.text("id") + " was " + rollout.text("phase") + ": " + rollout.text("note"));
+        evidence.unwell().forEach((node, fault) -> lines.add(node + " is unwell, so the leader aborts it: " + fault));
+        if (!rollout.phase().isOpen()) {
+            lines.add("rollout " + rollout.id() + " was " + rollout.phase() + ": " + rollout.note());
         } else if (exitCode() == ExitCode.DONE) {
             int nodes = well().size();
             lines.add("applied by " + nodes + " of " + nodes + (nodes == 1 ? " node" : " nodes"));
         } else if (exitCode() == ExitCode.NO_QUORUM) {
             String by = missing().isEmpty() ? "" : " by " + String.join(", ", missing());
-            lines.add("the step is not applied yet" + by + "; see confab rollout show " + rollout.text("id"));
+            lines.add("the step is not applied yet" + by + "; see confab rollout show " + rollout.id());
         }
         return lines.stream()
                 .map(line -> Escapes.line(Passwords.masked(line)) + "\n")
@@ -77,11 +79,11 @@ record StepReport(JsonObject rollout, boolean isReached, JsonObject evidence) {
 
     private Map<String, Object> json() {
         return Json.object()
-                .with("phase", rollout.text("phase"))
-                .with("note", rollout.text("note"))
+                .with("phase", rollout.phase())
+                .with("note", rollout.note())
                 .with("applied", well())
-                .with("rejecting", evidence.object("unwell"))
-                .with("pending", evidence.texts("pending"))
-                .with("silent", evidence.texts("silent"));
+                .with("rejecting", evidence.unwell())
+                .with("pending", evidence.pending())
+                .with("silent", evidence.silent());
     }
 }

@@ -75,7 +75,7 @@ final class WaitOption {
     /** Reports a write; with {@code --wait}, also what the nodes made of it. */
     Report report(ClusterClient cluster, ConfabCommand program, Written written) {
         Duration time = time();
-        return time == null || written.answer().texts("setBy").isEmpty()
+        return time == null || written.answer().setBy().isEmpty()
                 ? written.report()
                 : after(
                         program,

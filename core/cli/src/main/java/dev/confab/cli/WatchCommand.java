@@ -1,6 +1,9 @@
 package dev.confab.cli;
 
 import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.HistoryMessages.ChangeView;
+import dev.confab.internal.api.message.HistoryMessages.EventPage;
+import dev.confab.internal.api.message.HistoryMessages.EventView;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
@@ -51,8 +54,8 @@ final class WatchCommand extends ClusterCommand {
     Report run(ClusterClient cluster) {
         count = count > 0 ? count : Integer.MAX_VALUE;
         ApiRequest changes = ApiRequest.inNamespace("GET", "changes", namespace).withText("key", key);
-        JsonObject answer = cluster.send(changes);
-        values.putAll(answer.objects("events").get(0).textsByName("values"));
+        EventPage answer = cluster.send(changes, EventPage.class);
+        values.putAll(answer.events().get(0).values().orElseThrow());
         if (cluster.isUnknown(namespace)) {
             program().warn(unknown(namespace));
         }
@@ -61,7 +64,7 @@ final class WatchCommand extends ClusterCommand {
         while (!isOver()) {
             Duration wait = System.nanoTime() - settledNanos < 0 ? SETTLING : WAIT;
             Response response =
-                    poll(cluster, changes.with("after", answer.text("position")).with("wait", wait));
+                    poll(cluster, changes.with("after", answer.position()).with("wait", wait));
             if (response == null) {
                 notices.onConnection(ConnectionNotices.UNREACHED);
                 continue;
@@ -70,9 +73,9 @@ final class WatchCommand extends ClusterCommand {
                     || "ready".equals(response.headers().get("Confab-Connection"))) {
                 notices.onConnection(response.headers().getOrDefault("Confab-Connection", ""));
             }
-            answer = JsonObject.parse(response.text());
-            for (JsonObject event : answer.objects("events")) {
-                print(event, Secrets.of(answer.is("sealed")));
+            answer = JsonObject.parse(response.text()).as(EventPage.class);
+            for (EventView event : answer.events()) {
+                print(event, Secrets.of(answer.sealed()));
             }
         }
         return Report.NOTHING;
@@ -98,13 +101,12 @@ final class WatchCommand extends ClusterCommand {
                 || Thread.currentThread().isInterrupted();
     }
 
-    private void print(JsonObject event, Secrets secrets) {
-        for (ValueChange stored : event.has("values")
-                ? differences(event.textsByName("values"))
-                : event.objects("changes").stream().map(ValueChange::of).toList()) {
+    private void print(EventView event, Secrets secrets) {
+        for (ChangeView stored :
+                event.values().map(this::differences).or(event::changes).orElse(List.of())) {
             values.compute(stored.key(), (same, old) -> stored.after().orElse(null));
             if (!isOver()) {
-                ValueChange step = stored.opened(namespace, secrets, program());
+                ChangeView step = program().keyFiles().open(namespace, secrets, stored);
                 program()
                         .console()
                         .out()
@@ -117,34 +119,30 @@ final class WatchCommand extends ClusterCommand {
         }
     }
 
-    private List<ValueChange> differences(Map<String, String> now) {
+    private List<ChangeView> differences(Map<String, String> now) {
         return Stream.concat(values.keySet().stream(), now.keySet().stream())
                 .distinct()
                 .sorted()
-                .map(name -> new ValueChange(
-                        name, Optional.ofNullable(values.get(name)), Optional.ofNullable(now.get(name))))
+                .map(name ->
+                        new ChangeView(name, Optional.ofNullable(values.get(name)), Optional.ofNullable(now.get(name))))
                 .filter(step -> !step.before().equals(step.after()))
                 .toList();
     }
 
-    private static String line(JsonObject event, ValueChange step, Secrets secrets) {
-        String reason = event.findText("reason")
+    private static String line(EventView event, ChangeView step, Secrets secrets) {
+        String reason = event.reason()
                 .filter(text -> !text.isEmpty())
                 .map(text -> " (" + text + ")")
                 .orElse("");
-        return Escapes.cell(event.number("revision") + " " + HistoryCommand.timeInSeconds(event) + " "
-                + event.findText("author").orElse("") + " " + secrets.sentence(step.key(), step.before(), step.after())
+        return Escapes.cell(event.revision() + " " + HistoryCommand.inSeconds(event.time()) + " "
+                + event.author().orElse("") + " " + secrets.sentence(step.key(), step.before(), step.after())
                 + reason);
     }
 
-    private static Map<String, Object> json(JsonObject event, ValueChange step, Secrets secrets) {
-        Map<String, Object> json = event.select("revision", "time");
-        json.putAll(Json.object(
-                "author",
-                event.findText("author").orElse(""),
-                "reason",
-                event.findText("reason").orElse("")));
-        json.putAll(secrets.change(step.key(), step.before(), step.after()));
-        return json;
+    private static Map<String, Object> json(EventView event, ChangeView step, Secrets secrets) {
+        return Json.object("revision", event.revision(), "time", event.time())
+                .with("author", event.author().orElse(""))
+                .with("reason", event.reason().orElse(""))
+                .withAll(secrets.change(step.key(), step.before(), step.after()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.api.message.RolloutMessages.StartedRollout;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import picocli.CommandLine.Mixin;
 
@@ -35,15 +36,15 @@ abstract class WriteCommand extends ClusterCommand {
     /** Scripts take standard output for the id, so the plan goes to standard error; with JSON only its warnings do. */
     final Report startRollout(ClusterClient cluster, ApiRequest start) {
         ConfabCommand program = program();
-        JsonObject answer = cluster.send(start);
-        String id = answer.text("id");
-        answer.texts("plan").stream()
+        StartedRollout answer = cluster.send(start, StartedRollout.class);
+        String id = answer.id();
+        answer.plan().stream()
                 .filter(line -> !program.isJson() || line.startsWith("warning: "))
                 .forEach(line -> program.complain(Escapes.line(line)));
         return wait.reportStep(
                 cluster,
                 program,
-                Report.done(id + "\n", answer.select("id", "plan")),
+                Report.done(id + "\n", Json.object("id", id, "plan", answer.plan())),
                 new WaitOption.AwaitedStep(id, 1));
     }
 }

@@ -1,24 +1,20 @@
 package dev.confab.cli;
 
 import dev.confab.internal.api.Problem;
-import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
+import dev.confab.internal.api.message.WriteMessages.WriteView;
 import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 
 /** A write that was decided, with the answer of its operation. Immutable. */
-record Written(Collection<String> namespaces, JsonObject answer) {
+record Written(Collection<String> namespaces, WriteView answer) {
     private static final String CONFLICT = "conflict";
 
     static Written conflict(ClusterClient cluster, Collection<String> namespaces, long revision) {
+        List<RolloutNotice> open = RolloutNotices.of(cluster, namespaces).open();
         return new Written(
-                namespaces,
-                JsonObject.of(Json.object(
-                        "outcome",
-                        CONFLICT,
-                        "revision",
-                        revision,
-                        "openRollouts",
-                        RolloutNotices.of(cluster, namespaces).open())));
+                namespaces, new WriteView(CONFLICT, revision, "", List.of(), List.of(), open, Optional.empty()));
     }
 
     static boolean isConflict(Problem problem) {
@@ -26,11 +22,11 @@ record Written(Collection<String> namespaces, JsonObject answer) {
     }
 
     boolean isConflict() {
-        return answer.text("outcome").equals(CONFLICT);
+        return answer.outcome().equals(CONFLICT);
     }
 
     Report report() {
-        return Report.of(answer.text("outcome"), answer.number("revision"))
-                .with(RolloutNotices.of("this aborted", answer));
+        return Report.of(answer.outcome(), answer.revision())
+                .with(new RolloutNotices("this aborted", answer.abortedRollouts(), answer.openRollouts()));
     }
 }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
@@ -131,8 +132,8 @@ final class UrlTest {
                     exchange.sendResponseHeaders(502, -1);
                     return;
                 }
-                Response answer = node.send(
-                        new ApiRequest("GET", exchange.getRequestURI().getRawPath(), List.of(), Map.of(), Map.of()));
+                Response answer = node.send(new ApiRequest(
+                        "GET", exchange.getRequestURI().getRawPath(), List.of(), Map.of(), Optional.empty()));
                 exchange.getResponseHeaders().set("Confab-Position", Token.NOWHERE.toString());
                 exchange.sendResponseHeaders(answer.status(), 0);
                 exchange.getResponseBody().write(answer.body());

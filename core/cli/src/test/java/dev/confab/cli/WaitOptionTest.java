@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.ConfigMap;
 import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.internal.api.message.NodeMessages.AdoptionView;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.settings.Setting;
 import dev.confab.watch.Subscription;
@@ -98,7 +99,7 @@ final class WaitOptionTest {
         JsonObject all = JsonObject.parse("""
         {"applied":["orders-1"],"restarts":[{"node":"orders-1","namespace":"prod","key":"db.url","bean":"dataSource"}]}""");
 
-        Report report = new AdoptionReport(all, List.of("prod")).after(Report.NOTHING, false);
+        Report report = new AdoptionReport(all.as(AdoptionView.class), List.of("prod")).after(Report.NOTHING, false);
 
         assertThat(report.exitCode()).isZero();
         assertThat(report.complaint())
@@ -110,7 +111,7 @@ final class WaitOptionTest {
         JsonObject all = JsonObject.parse("""
         {"applied":["orders-1"],"restarts":[{"node":"orders-1","namespace":"prod","key":"url","bean":"client (possibly)"}]}""");
 
-        Report report = new AdoptionReport(all, List.of("prod")).after(Report.NOTHING, false);
+        Report report = new AdoptionReport(all.as(AdoptionView.class), List.of("prod")).after(Report.NOTHING, false);
 
         assertThat(report.exitCode()).isZero();
         assertThat(report.complaint()).startsWith("orders-1 may need a restart for url");
@@ -119,8 +120,11 @@ final class WaitOptionTest {
     @Test
     void shouldNameVanishedNodesAndFailOnlyIfAsked() {
         AdoptionReport adoption = new AdoptionReport(
-                JsonObject.parse("{\"applied\":[\"eu-1\"],\"vanished\":[\"us-1\",\"us-2\"]}"), List.of());
-        AdoptionReport ofOlderNode = new AdoptionReport(JsonObject.parse("{\"applied\":[\"eu-1\"]}"), List.of());
+                JsonObject.parse("{\"applied\":[\"eu-1\"],\"vanished\":[\"us-1\",\"us-2\"]}")
+                        .as(AdoptionView.class),
+                List.of());
+        AdoptionReport ofOlderNode =
+                new AdoptionReport(JsonObject.parse("{\"applied\":[\"eu-1\"]}").as(AdoptionView.class), List.of());
 
         assertThat(adoption.after(Report.NOTHING, false).complaint()).contains("warning", "us-1, us-2");
         assertThat(adoption.after(Report.NOTHING, false).exitCode()).isZero();

@@ -2,11 +2,12 @@ package dev.confab.internal.api;
 
 import dev.confab.access.Grant;
 import dev.confab.history.HistoryRange;
-import dev.confab.internal.json.Json;
+import dev.confab.internal.api.message.NodeMessages.AdoptionView;
 import dev.confab.rollout.Adoption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -17,7 +18,7 @@ final class AdoptionOperation {
     private AdoptionOperation() {}
 
     /** Combines the answers about several revisions; for each node the worst one counts. */
-    static Map<String, ?> adoption(Call call) {
+    static Record adoption(Call call) {
         Duration time =
                 call.query().duration("wait", ApiLimits.ADOPTION_WAIT_MAX).orElse(Duration.ofSeconds(1));
         Set<String> applied = new TreeSet<>();
@@ -47,22 +48,15 @@ final class AdoptionOperation {
         applied.removeIf(node -> rejecting.containsKey(node) || pending.contains(node) || silent.contains(node));
         vanished.addAll(call.confab().vanishedNodes());
         List.of(applied, rejecting.keySet(), pending, silent).forEach(vanished::removeAll);
-        return Json.object()
-                .with("applied", applied)
-                .with("rejecting", rejecting)
-                .with("pending", pending)
-                .with("silent", silent)
-                .with("vanished", vanished)
-                .with(
-                        "restarts",
-                        call.confab().pendingRestarts().join().keys().stream()
-                                .filter(key -> call.mayRead(key.namespace()))
-                                .map(key -> Json.object()
-                                        .with("node", key.node())
-                                        .with("namespace", key.namespace())
-                                        .with("key", key.key())
-                                        .with("bean", key.bean()))
-                                .toList());
+        return new AdoptionView(
+                List.copyOf(applied),
+                rejecting,
+                List.copyOf(pending),
+                List.copyOf(silent),
+                Optional.of(List.copyOf(vanished)),
+                call.confab().pendingRestarts().join().keys().stream()
+                        .filter(key -> call.mayRead(key.namespace()))
+                        .toList());
     }
 
     private static List<Long> revisions(Call call) {

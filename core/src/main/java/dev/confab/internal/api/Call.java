@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.confab.Author;
 import dev.confab.Confab;
+import dev.confab.access.Grant;
 import dev.confab.access.Right;
 import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.http.Request;
@@ -200,13 +201,13 @@ final class Call {
         return Query.utf8("the body", body);
     }
 
-    /** The body, which may have no other members than these. */
-    JsonObject body(String... members) {
+    /** The body, which may have no other members than that record. */
+    <T extends Record> T body(Class<T> type) {
         return JsonObject.parse(bodyText(), caller.ownsNode() ? Integer.MAX_VALUE : ApiLimits.BODY_VALUES_MAX)
-                .only(members);
+                .asExactly(type);
     }
 
-    static Response ok(Map<String, ?> json) {
+    static Response ok(Record json) {
         return Response.of(200, Response.JSON, Json.line(json));
     }
 

@@ -1,5 +1,8 @@
 package dev.confab.internal.api;
 
+import dev.confab.internal.api.message.HistoryMessages.ChangeView;
+import dev.confab.internal.api.message.HistoryMessages.EventPage;
+import dev.confab.internal.api.message.HistoryMessages.EventView;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.replica.RecentCommit;
@@ -81,45 +84,47 @@ final class Changes implements Poll {
                 .toList();
     }
 
-    private Response answer(Token from, Supplier<List<Map<String, Object>>> events) {
+    private Response answer(Token from, Supplier<List<EventView>> events) {
         return call.shared(
                 Response.JSON,
                 List.of(from, known),
-                () -> Json.line(Json.object()
-                        .with("position", known)
-                        .flag("sealed", call.state().seals().covers(namespace))
-                        .with("events", events.get())));
+                () -> Json.line(
+                        new EventPage(known.toString(), call.state().seals().covers(namespace), events.get())));
     }
 
-    private Map<String, Object> event(RecentCommit recent) {
+    private EventView event(RecentCommit recent) {
         Commit commit = recent.commit();
-        List<Map<String, Object>> changes = new ArrayList<>();
+        List<ChangeView> changes = new ArrayList<>();
         recent.grouped().byKey(namespace).forEach((key, index) -> {
             if (isWatched.test(key)) {
                 Change change = commit.changes().get(index);
-                changes.add(Json.object()
-                        .with("key", key)
-                        .with("before", recent.replaced(index).map(VersionedValue::value))
-                        .with("after", change.value())
-                        .with("version", change.version()));
+                changes.add(new ChangeView(
+                        key,
+                        recent.replaced(index).map(VersionedValue::value),
+                        change.value(),
+                        Optional.of(change.version())));
             }
         });
-        return Json.object()
-                .with("kind", "commit")
-                .with("revision", commit.revision())
-                .with("time", commit.time())
-                .with("author", commit.author())
-                .with("reason", commit.reason())
-                .with("changes", changes);
+        return new EventView(
+                "commit",
+                commit.revision(),
+                commit.time(),
+                Optional.of(commit.author()),
+                Optional.of(commit.reason()),
+                Optional.of(changes),
+                Optional.empty());
     }
 
-    private Map<String, Object> completeState() {
+    private EventView completeState() {
         Map<String, String> values = call.state().namespace(namespace).toMap();
         values.keySet().removeIf(isWatched.negate());
-        return Json.object()
-                .with("kind", "state")
-                .with("revision", call.state().revision())
-                .with("time", call.state().time())
-                .with("values", values);
+        return new EventView(
+                "state",
+                call.state().revision(),
+                call.state().time(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(values));
     }
 }

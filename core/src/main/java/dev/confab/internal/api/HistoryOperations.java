@@ -9,7 +9,11 @@ import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
 import dev.confab.history.PastCommit;
 import dev.confab.history.PastView;
-import dev.confab.internal.json.Json;
+import dev.confab.internal.api.message.HistoryMessages.AuditView;
+import dev.confab.internal.api.message.HistoryMessages.AuditedCommit;
+import dev.confab.internal.api.message.HistoryMessages.ChangeView;
+import dev.confab.internal.api.message.HistoryMessages.CommitPage;
+import dev.confab.internal.api.message.HistoryMessages.CommitView;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
@@ -27,42 +31,35 @@ final class HistoryOperations {
 
     private HistoryOperations() {}
 
-    static Map<String, ?> history(Call call) {
+    static Record history(Call call) {
         String namespace = call.readableNamespace();
         HistoryPage page =
                 call.node().history().page(namespace, call.query().find("key").orElse(null), range(call));
-        return Json.object()
-                .flag("sealed", call.state().seals().covers(namespace))
-                .with(
-                        "commits",
-                        page.commits().stream().map(HistoryOperations::commit).toList())
-                .with("next", page.next().map(HistoryRange::upTo));
+        return new CommitPage(
+                call.state().seals().covers(namespace),
+                page.commits().stream().map(HistoryOperations::commit).toList(),
+                page.next().map(HistoryRange::upTo));
     }
 
-    private static Map<String, Object> commit(PastCommit commit) {
-        return Json.object()
-                .with("revision", commit.revision())
-                .with("time", commit.time())
-                .with("author", commit.author())
-                .with("node", commit.node())
-                .with("reason", commit.reason())
-                .with("rolledBackBy", commit.rolledBackBy().stream().boxed().findFirst())
-                .with(
-                        "changes",
-                        commit.changes().stream()
-                                .map(step -> Json.object()
-                                        .with("key", step.key())
-                                        .with("before", step.oldValue())
-                                        .with("after", step.newValue())
-                                        .with("version", step.version()))
-                                .toList());
+    private static CommitView commit(PastCommit commit) {
+        return new CommitView(
+                commit.revision(),
+                commit.time(),
+                commit.author(),
+                commit.node(),
+                commit.reason(),
+                commit.rolledBackBy().stream().boxed().findFirst(),
+                commit.changes().stream()
+                        .map(step -> new ChangeView(
+                                step.key(), step.oldValue(), step.newValue(), Optional.of(step.version())))
+                        .toList());
     }
 
     /** The commits of all namespaces, each with the changes that the caller may read. Those without any are left out. */
-    static Map<String, ?> audit(Call call) {
+    static Record audit(Call call) {
         HistoryRange asked = range(call);
         boolean readsAll = call.mayRead(Grant.EVERYTHING);
-        List<Map<String, Object>> commits = new ArrayList<>();
+        List<AuditedCommit> commits = new ArrayList<>();
         Optional<HistoryRange> next = Optional.of(
                 readsAll ? asked : new HistoryRange(0, asked.upTo(), Math.max(PAGE_MIN, asked.commitsMax())));
         for (int scanned = 0; next.isPresent() && commits.size() < asked.commitsMax() && scanned < SCANNED_MAX; ) {
@@ -74,14 +71,15 @@ final class HistoryOperations {
                         .toList();
                 if (entry.isCommitted() && (readsAll || !changes.isEmpty())) {
                     if (commits.size() == asked.commitsMax()) {
-                        return Json.object("commits", commits, "next", entry.revision());
+                        return new AuditView(commits, Optional.of(entry.revision()));
                     }
-                    commits.add(entry(entry, changes));
+                    commits.add(new AuditedCommit(
+                            entry.revision(), entry.time(), entry.author(), entry.node(), entry.reason(), changes));
                 }
             }
             next = page.next();
         }
-        return Json.object("commits", commits, "next", next.map(HistoryRange::upTo));
+        return new AuditView(commits, next.map(HistoryRange::upTo));
     }
 
     /** Scheduled changes and rollouts have no namespace in the audit, since they may concern several. */
@@ -90,25 +88,6 @@ final class HistoryOperations {
                 change.namespace().isEmpty() || SystemNamespaces.isReserved(change.namespace())
                         ? Grant.EVERYTHING
                         : change.namespace());
-    }
-
-    private static Map<String, Object> entry(AuditEntry entry, List<AuditChange> changes) {
-        return Json.object()
-                .with("revision", entry.revision())
-                .with("time", entry.time())
-                .with("author", entry.author())
-                .with("node", entry.node())
-                .with("reason", entry.reason())
-                .with(
-                        "changes",
-                        changes.stream()
-                                .map(change -> Json.object()
-                                        .with("what", change.what())
-                                        .with("namespace", change.namespace())
-                                        .with("key", change.key())
-                                        .with("before", change.before())
-                                        .with("after", change.after()))
-                                .toList());
     }
 
     private static HistoryRange range(Call call) {
@@ -121,7 +100,7 @@ final class HistoryOperations {
                         call.state().revision(), call.query().number("upTo").orElse(Long.MAX_VALUE)));
     }
 
-    static Map<String, ?> difference(Call call) {
+    static Record difference(Call call) {
         String namespace = call.readableNamespace();
         State state = call.state();
         Optional<String> other = call.query().find("with").map(call::requireReadable);
@@ -140,7 +119,7 @@ final class HistoryOperations {
                 : Comparison.of(at(call, namespace, from), at(call, namespace, to));
         boolean isSealed = state.seals().covers(namespace)
                 || other.filter(state.seals()::covers).isPresent();
-        return Json.copyOf(SharedJson.difference(state, namespace, comparison)).flag("sealed", isSealed);
+        return Views.difference(state, namespace, comparison, isSealed);
     }
 
     /** Without a moment, as it is now. */

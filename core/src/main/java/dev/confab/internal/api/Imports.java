@@ -3,6 +3,8 @@ package dev.confab.internal.api;
 import dev.confab.ConfigMap;
 import dev.confab.ImportResult;
 import dev.confab.access.Right;
+import dev.confab.internal.api.message.WriteMessages.ImportBody;
+import dev.confab.internal.api.message.WriteMessages.PatchBody;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.SystemNamespaces;
@@ -13,15 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Writes of whole namespaces, which the limits of a transaction do not bound. */
 final class Imports {
     private Imports() {}
 
-    static Map<String, ?> write(Call call, ImportMode mode) {
+    static Record write(Call call, ImportMode mode) {
         String namespace = call.query().part("namespace");
-        Map<String, String> values = call.body("values").requireObject("values").textsByName("values");
+        Map<String, String> values = call.body(ImportBody.class).values();
         Write write = new Write(call).requireWrite(namespace, values.keySet());
         ConfigMap map = call.author().map(namespace);
         Optional<Long> revision = Conditions.of(call).revision();
@@ -34,14 +37,13 @@ final class Imports {
     }
 
     /** Sets and removes values and rules of several namespaces as one commit. A namespace that is named without a change needs only {@code READ}. */
-    static Map<String, ?> patch(Call call) {
+    static Record patch(Call call) {
         Write write = new Write(call);
         List<Assignment> assignments = new ArrayList<>();
         List<String> named = new ArrayList<>();
-        call.body("namespaces").objectsByName("namespaces").forEach((namespace, changes) -> {
-            SortedMap<String, @Nullable String> values =
-                    changes.only("values", "rules").textsOrNulls("values");
-            SortedMap<String, @Nullable String> rules = SchemaOperations.texts(changes.textsOrNulls("rules"));
+        new TreeMap<>(call.body(PatchBody.class).namespaces()).forEach((namespace, changes) -> {
+            SortedMap<String, @Nullable String> values = new TreeMap<>(changes.newValues());
+            SortedMap<String, @Nullable String> rules = SchemaOperations.texts(changes.newRules());
             if (!values.isEmpty()) {
                 write.requireWrite(namespace, values.keySet());
                 assignments.add(new Assignment(namespace, ImportMode.MERGE, values));
@@ -51,7 +53,7 @@ final class Imports {
                 assignments.add(new Assignment(SystemNamespaces.schema(namespace), ImportMode.MERGE, rules));
             }
             named.add(call.requireReadable(namespace));
-            if (changes.has("rules")) {
+            if (changes.rules().isPresent()) {
                 named.add(SystemNamespaces.schema(namespace));
             }
         });

@@ -2,9 +2,8 @@ package dev.confab.internal.api;
 
 import dev.confab.ConfigMap;
 import dev.confab.access.Right;
-import dev.confab.internal.json.Json;
+import dev.confab.internal.api.message.HistoryMessages.LabelsView;
 import dev.confab.model.Outcome;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
@@ -12,13 +11,12 @@ import java.util.function.BiFunction;
 final class LabelOperations {
     private LabelOperations() {}
 
-    static Map<String, ?> list(Call call) {
+    static Record list(Call call) {
         String namespace = call.readableNamespace();
-        return Json.object(
-                "namespace", namespace, "labels", call.confab().map(namespace).labels());
+        return new LabelsView(namespace, call.confab().map(namespace).labels());
     }
 
-    static Map<String, ?> set(Call call) {
+    static Record set(Call call) {
         return write(call, (map, label) -> {
             long revision = call.query().number("revision").orElse(call.state().revision());
             Long before = map.labels().get(label);
@@ -28,11 +26,11 @@ final class LabelOperations {
         });
     }
 
-    static Map<String, ?> remove(Call call) {
+    static Record remove(Call call) {
         return write(call, ConfigMap::removeLabel);
     }
 
-    private static Map<String, ?> write(Call call, BiFunction<ConfigMap, String, CompletableFuture<Outcome>> change) {
+    private static Record write(Call call, BiFunction<ConfigMap, String, CompletableFuture<Outcome>> change) {
         String namespace = call.query().part("namespace");
         Write write = new Write(call).requireRight(Right.WRITE, namespace);
         Conditions.of(call).requireNone();

@@ -1,8 +1,12 @@
 package dev.confab.internal.api;
 
+import dev.confab.Confab;
 import dev.confab.LayeredMap;
 import dev.confab.access.Right;
-import dev.confab.internal.json.Json;
+import dev.confab.internal.api.message.ValueMessages.KeyOrigin;
+import dev.confab.internal.api.message.ValueMessages.LayerValue;
+import dev.confab.internal.api.message.ValueMessages.LayersView;
+import dev.confab.internal.api.message.ValueMessages.OriginsView;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.Layers;
@@ -39,51 +43,35 @@ final class LayerReads {
                             () -> LayeredValues.of(layers, Keyring.EMPTY, state)
                                     .values()
                                     .toMap(),
-                            members(call, layers)));
+                            values -> new LayersView(
+                                    call.readableNamespace(), layers.namespaces(), sealed(call, layers), values)));
                 },
                 "");
     }
 
     /** For each key of any layer, what each layer has, and which of them counts. */
-    static Map<String, ?> origins(Call call) {
+    static Record origins(Call call) {
         Layers layers = layers(call);
         requireReadable(call, layers);
         LayeredValues values = LayeredValues.of(layers, Keyring.EMPTY, call.state());
-        Map<String, Object> keys = new TreeMap<>();
+        Map<String, KeyOrigin> keys = new TreeMap<>();
         layers.namespaces()
                 .forEach(layer -> call.state()
                         .namespace(layer)
                         .keys()
                         .forEach(key -> keys.computeIfAbsent(key, absent -> origin(values, key))));
-        return Json.copyOf(members(call, layers)).with("keys", keys);
+        return new OriginsView(call.readableNamespace(), layers.namespaces(), sealed(call, layers), keys);
     }
 
-    private static Map<String, Object> origin(LayeredValues values, String key) {
-        List<Map<String, Object>> held = new ArrayList<>();
-        values.forEachLayer(
-                key,
-                (layer, stored) ->
-                        held.add(Json.object("layer", layer, "value", stored.value(), "revision", stored.revision())));
-        String counting = values.counting(key);
-        return Json.object(
-                "from",
-                counting == null ? null : values.layerNameOf(counting),
-                "usedSpelling",
-                key.equals(counting) ? null : counting,
-                "layers",
-                held);
+    private static KeyOrigin origin(LayeredValues values, String key) {
+        List<LayerValue> held = new ArrayList<>();
+        values.forEachLayer(key, (layer, stored) -> held.add(new LayerValue(layer, stored.value(), stored.revision())));
+        Optional<String> counting = Optional.ofNullable(values.counting(key));
+        return new KeyOrigin(counting.map(values::layerNameOf), counting.filter(other -> !other.equals(key)), held);
     }
 
-    private static Map<String, Object> members(Call call, Layers layers) {
-        return Json.object(
-                "namespace",
-                call.query().part("namespace"),
-                "layers",
-                layers.namespaces(),
-                "sealedLayers",
-                layers.namespaces().stream()
-                        .filter(call.state().seals()::covers)
-                        .toList());
+    private static List<String> sealed(Call call, Layers layers) {
+        return layers.namespaces().stream().filter(call.state().seals()::covers).toList();
     }
 
     private static Layers layers(Call call) {

@@ -2,22 +2,24 @@ package dev.confab.internal.api;
 
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
-import dev.confab.internal.json.Json;
+import dev.confab.internal.api.message.ValueMessages.PendingList;
+import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.model.Pending;
-import java.util.Map;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Lists and cancels temporary values and scheduled changes. One counts as unknown unless the caller may read all its namespaces. */
 final class PendingOperations {
     private PendingOperations() {}
 
-    static Map<String, ?> list(Call call) {
-        return Json.object(
-                "pending", readable(call).map(pending -> json(call, pending)).toList());
+    static PendingList list(Call call) {
+        return new PendingList(
+                readable(call).map(pending -> view(call, pending)).toList());
     }
 
-    static Map<String, ?> cancel(Call call) {
+    static Record cancel(Call call) {
         String id = call.query().part("pending");
         Pending pending = readable(call)
                 .filter(each -> each.id().equals(id))
@@ -36,21 +38,21 @@ final class PendingOperations {
                         : pending.namespaces().stream().allMatch(call::mayRead));
     }
 
-    private static Map<String, Object> json(Call call, Pending pending) {
-        Map<String, Object> json = Json.object()
-                .with("id", pending.id())
-                .with("due", pending.due())
-                .with("revision", pending.revision())
-                .with("author", pending.author())
-                .with("node", pending.node())
-                .with("reason", pending.reason())
-                .with("namespaces", pending.namespaces());
-        return pending instanceof Pending.Expiry expiry
-                ? Json.copyOf(json)
-                        .with("namespace", expiry.namespace())
-                        .with("key", expiry.key())
-                        .with("restores", expiry.beneath())
-                        .flag("sealed", call.state().seals().covers(expiry.namespace()))
-                : Json.copyOf(json).with("changes", ((Pending.Scheduled) pending).changes());
+    private static PendingView view(Call call, Pending pending) {
+        Optional<Pending.Expiry> expiry = pending instanceof Pending.Expiry one ? Optional.of(one) : Optional.empty();
+        return new PendingView(
+                pending.id(),
+                pending.due(),
+                pending.revision(),
+                pending.author(),
+                pending.node(),
+                pending.reason(),
+                List.copyOf(pending.namespaces()),
+                expiry.map(Pending.Expiry::namespace),
+                expiry.map(Pending.Expiry::key),
+                expiry.flatMap(Pending.Expiry::beneath),
+                expiry.filter(one -> call.state().seals().covers(one.namespace()))
+                        .isPresent(),
+                pending instanceof Pending.Scheduled scheduled ? Optional.of(scheduled.changes()) : Optional.empty());
     }
 }

@@ -1,9 +1,11 @@
 package dev.confab.internal.api;
 
+import dev.confab.access.Grant;
 import dev.confab.access.InvalidTokenException;
 import dev.confab.access.PermissionDeniedException;
 import dev.confab.access.Right;
 import dev.confab.history.HistoryGoneException;
+import dev.confab.internal.api.message.ValueMessages.ViolationView;
 import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.Json;
@@ -18,9 +20,10 @@ import dev.confab.model.StaleViewException;
 import dev.confab.replica.BoundExceededException;
 import dev.confab.rollout.RolloutException;
 import dev.confab.sealing.SealedException;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,16 +72,25 @@ public final class Problem extends RuntimeException {
         }
     }
 
+    /** The members that a conflict and a failed precondition add. */
+    public record Conflict(long revision, String namespace, Optional<String> key, long actual) {}
+
+    /** The members that an invalid value adds. */
+    public record Invalid(List<ViolationView> violations, long count) {}
+
+    /** The member that a read beyond the history adds. */
+    public record Gone(long oldestReadable) {}
+
     private final Type type;
     private final int status;
     private final transient Map<String, ? extends @Nullable Object> members;
 
     public Problem(Type type, String detail) {
-        this(type, detail, Map.of());
+        this(type, type.status, detail, Map.of());
     }
 
-    Problem(Type type, String detail, Map<String, ?> members) {
-        this(type, type.status, detail, members);
+    Problem(Type type, String detail, Record details) {
+        this(type, type.status, detail, Json.copyOf(details));
     }
 
     private Problem(Type type, int status, String detail, Map<String, ? extends @Nullable Object> members) {
@@ -98,11 +110,9 @@ public final class Problem extends RuntimeException {
             return denied(denied.principal(), denied.namespace(), denied.right(), detail);
         } else if (failure instanceof InvalidValueException invalid) {
             return new Problem(
-                    Type.INVALID_VALUE,
-                    detail,
-                    Json.object("violations", SharedJson.violations(invalid.violations()), "count", invalid.count()));
+                    Type.INVALID_VALUE, detail, new Invalid(ViolationView.of(invalid.violations()), invalid.count()));
         } else if (failure instanceof HistoryGoneException gone) {
-            return new Problem(Type.HISTORY_GONE, detail, Json.object("oldestReadable", gone.oldestReadable()));
+            return new Problem(Type.HISTORY_GONE, detail, new Gone(gone.oldestReadable()));
         }
         return new Problem(typeOf(failure), detail);
     }
@@ -159,8 +169,7 @@ public final class Problem extends RuntimeException {
     }
 
     static Problem denied(String principal, String namespace, Right right, String detail) {
-        return new Problem(
-                Type.DENIED, detail, Json.object("principal", principal, "namespace", namespace, "right", right));
+        return new Problem(Type.DENIED, detail, new Grant(principal, namespace, right));
     }
 
     /** Returns this with a sentence more. */
@@ -177,18 +186,19 @@ public final class Problem extends RuntimeException {
     }
 
     /** The members that its type adds. */
-    public JsonObject members() {
-        return JsonObject.of(members);
+    public <T extends Record> T details(Class<T> kind) {
+        return JsonObject.of(members).as(kind);
     }
 
-    Map<String, @Nullable Object> json() {
-        Map<String, @Nullable Object> json = new LinkedHashMap<>(Json.object()
-                .with("type", type.uri())
-                .with("title", type.title())
-                .with("status", status)
-                .with("detail", detail()));
-        json.putAll(members);
-        return json;
+    /** What a denied caller lacks; empty if the denial does not say. */
+    public Optional<Grant> missingGrant() {
+        return members.containsKey("principal") ? Optional.of(details(Grant.class)) : Optional.empty();
+    }
+
+    JsonObject json() {
+        return JsonObject.of(
+                Json.object("type", type.uri(), "title", type.title(), "status", status, "detail", detail())
+                        .withAll(members));
     }
 
     Response toResponse() {

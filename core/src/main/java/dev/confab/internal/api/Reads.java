@@ -2,8 +2,11 @@ package dev.confab.internal.api;
 
 import dev.confab.format.ConfigFormat;
 import dev.confab.internal.api.TaggedRead.Resource;
+import dev.confab.internal.api.message.ValueMessages.KeyView;
+import dev.confab.internal.api.message.ValueMessages.ListedNamespace;
+import dev.confab.internal.api.message.ValueMessages.NamespacePage;
+import dev.confab.internal.api.message.ValueMessages.NamespaceView;
 import dev.confab.internal.http.Response;
-import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Reads of keys and namespaces. */
@@ -59,13 +63,13 @@ final class Reads {
     private static Resource json(Call call, String namespace, String key, VersionedValue stored) {
         return Resource.json(
                 stored.revision(),
-                () -> Json.object()
-                        .with("namespace", namespace)
-                        .with("key", key)
-                        .with("value", stored.value())
-                        .with("version", stored.version())
-                        .with("revision", stored.revision())
-                        .flag("sealed", call.state().seals().isCiphertext(namespace, stored.value())));
+                () -> new KeyView(
+                        namespace,
+                        key,
+                        stored.value(),
+                        stored.version(),
+                        stored.revision(),
+                        call.state().seals().isCiphertext(namespace, stored.value())));
     }
 
     static Poll namespace(Call call) {
@@ -82,9 +86,8 @@ final class Reads {
                                     call,
                                     revision(state, name),
                                     namespace::toMap,
-                                    Json.object()
-                                            .with("namespace", name)
-                                            .flag("sealed", state.seals().covers(name))));
+                                    values -> new NamespaceView(
+                                            name, state.seals().covers(name), values)));
                 },
                 "the namespace " + name + " has had no key so far");
     }
@@ -100,11 +103,14 @@ final class Reads {
                                 .revision());
     }
 
-    /** Returns values as a file in the format of the query, or else as JSON after those members. */
+    /** Returns values as a file in the format of the query, or else as that view. */
     static Resource values(
-            Call call, long revision, Supplier<Map<String, String>> values, Map<String, Object> members) {
+            Call call,
+            long revision,
+            Supplier<Map<String, String>> values,
+            Function<Map<String, String>, Record> view) {
         return switch (call.query().find("format").orElse("")) {
-            case "" -> Resource.json(revision, () -> Json.copyOf(members).with("values", values.get()));
+            case "" -> Resource.json(revision, () -> view.apply(values.get()));
             case "properties" ->
                 new Resource(revision, Response.TEXT, () -> ConfigFormat.PROPERTIES.render(values.get()));
             case "yaml" -> new Resource(revision, "application/yaml", () -> ConfigFormat.YAML.render(values.get()));
@@ -116,28 +122,28 @@ final class Reads {
     }
 
     /** Lists those that the caller may read. With their contents, it also lists those that have only a schema. */
-    static Map<String, ?> namespaces(Call call) {
+    static Record namespaces(Call call) {
         State state = call.state();
         boolean hasContents = call.query().is("contents");
-        List<Map<String, Object>> listed = new ArrayList<>();
+        List<ListedNamespace> listed = new ArrayList<>();
         long bytes = 0;
         String last = null;
         for (String name : names(call, hasContents)) {
             if (bytes > PAGE_BYTES) {
-                return Json.object("namespaces", listed, "next", last);
+                return new NamespacePage(listed, Optional.ofNullable(last));
             }
             Namespace values = state.namespace(name);
             Namespace rules = state.namespace(SystemNamespaces.schema(name));
-            listed.add(Json.object()
-                    .with("namespace", name)
-                    .with("keys", values.size())
-                    .flag("sealed", state.seals().covers(name))
-                    .with("values", hasContents ? values.toMap() : null)
-                    .with("rules", hasContents ? rules.toMap() : null));
+            listed.add(new ListedNamespace(
+                    name,
+                    values.size(),
+                    state.seals().covers(name),
+                    hasContents ? Optional.of(values.toMap()) : Optional.empty(),
+                    hasContents ? Optional.of(rules.toMap()) : Optional.empty()));
             bytes += hasContents ? values.bytes() + rules.bytes() : 0;
             last = name;
         }
-        return Json.object("namespaces", listed);
+        return new NamespacePage(listed, Optional.empty());
     }
 
     private static List<String> names(Call call, boolean withSchemas) {

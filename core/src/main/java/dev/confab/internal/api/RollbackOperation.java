@@ -3,7 +3,7 @@ package dev.confab.internal.api;
 import dev.confab.Rollback;
 import dev.confab.access.Right;
 import dev.confab.history.Comparison;
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.api.message.WriteMessages.RollbackBody;
 import dev.confab.model.Outcome;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,20 +13,20 @@ import java.util.Map;
 final class RollbackOperation {
     private RollbackOperation() {}
 
-    static Map<String, ?> rollback(Call call) {
+    static Record rollback(Call call) {
         String namespace = call.query().part("namespace");
-        JsonObject body = call.body("to", "keys", "withRules");
+        RollbackBody body = call.body(RollbackBody.class);
         Write write = new Write(call).requireRight(Right.WRITE, namespace);
         Rollback rollback = call.author().rollback();
         Conditions.of(call).revision().ifPresent(rollback::ifRevision);
-        rollback.to(HistoryOperations.revision(call, namespace, body.text("to")));
-        if (body.has("keys")) { // an empty list must not mean all
-            rollback.keys(namespace, body.texts("keys").toArray(String[]::new));
+        rollback.to(HistoryOperations.revision(call, namespace, body.to()));
+        if (body.keys().isPresent()) { // an empty list must not mean all
+            rollback.keys(namespace, body.keys().get().toArray(String[]::new));
         } else {
             rollback.namespace(namespace);
         }
-        if (body.is("withRules")) {
-            write.requireRight(body.has("keys") ? Right.WRITE : Right.SCHEMA, namespace);
+        if (body.withRules()) {
+            write.requireRight(body.keys().isPresent() ? Right.WRITE : Right.SCHEMA, namespace);
             rollback.withRules();
         }
         if (write.isDryRun()) {
@@ -36,8 +36,8 @@ final class RollbackOperation {
         Outcome outcome = rollback.commit().join();
         return write.requireWrite(
                         namespace,
-                        body.has("keys")
-                                ? body.texts("keys")
+                        body.keys().isPresent()
+                                ? body.keys().get()
                                 : call.node()
                                         .replica()
                                         .state()

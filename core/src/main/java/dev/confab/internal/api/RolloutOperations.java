@@ -4,8 +4,15 @@ import dev.confab.Rollout;
 import dev.confab.RolloutControl;
 import dev.confab.access.Right;
 import dev.confab.history.Comparison;
+import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
+import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
+import dev.confab.internal.api.message.RolloutMessages.EvidenceView;
+import dev.confab.internal.api.message.RolloutMessages.RolloutBody;
+import dev.confab.internal.api.message.RolloutMessages.RolloutList;
+import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
+import dev.confab.internal.api.message.RolloutMessages.RolloutView;
+import dev.confab.internal.api.message.RolloutMessages.StartedRollout;
 import dev.confab.internal.http.Response;
-import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.rollout.RolloutStatuses;
 import dev.confab.internal.state.State;
@@ -33,15 +40,13 @@ final class RolloutOperations {
     private RolloutOperations() {}
 
     /** Those in a namespace that the caller may read. */
-    static Map<String, ?> list(Call call) {
+    static Record list(Call call) {
         boolean onlyOpen = call.query().is("open");
-        return Json.object(
-                "rollouts",
-                call.confab().rollouts().stream()
-                        .filter(rollout -> (rollout.phase().isOpen() || !onlyOpen)
-                                && rollout.namespaces().stream().anyMatch(call::mayRead))
-                        .map(rollout -> json(call, rollout))
-                        .toList());
+        return new RolloutList(call.confab().rollouts().stream()
+                .filter(rollout -> (rollout.phase().isOpen() || !onlyOpen)
+                        && rollout.namespaces().stream().anyMatch(call::mayRead))
+                .map(rollout -> view(call, rollout))
+                .toList());
     }
 
     /** Waits until it has ended. */
@@ -51,7 +56,7 @@ final class RolloutOperations {
             public @Nullable Response poll(boolean isLast) {
                 RolloutRecord rollout = readable(call);
                 return isLast || !rollout.progress().phase().isOpen()
-                        ? Call.ok(json(call, call.confab().rollout(rollout.id()).status()))
+                        ? Call.ok(view(call, call.confab().rollout(rollout.id()).status()))
                         : null;
             }
 
@@ -62,25 +67,22 @@ final class RolloutOperations {
         };
     }
 
-    static Map<String, ?> evidence(Call call) {
+    static Record evidence(Call call) {
         Evidence evidence =
                 call.confab().rollout(readable(call).id()).evidence().join();
         Map<String, Long> wellMillis = new TreeMap<>();
         evidence.well().forEach((node, time) -> wellMillis.put(node, time.toMillis()));
-        return Json.object()
-                .with("wellMillis", wellMillis)
-                .with("unwell", evidence.unwell())
-                .with("pending", evidence.pending())
-                .with("silent", evidence.silent());
+        return new EvidenceView(
+                wellMillis, evidence.unwell(), List.copyOf(evidence.pending()), List.copyOf(evidence.silent()));
     }
 
-    static Map<String, ?> start(Call call) {
-        JsonObject body = call.body("namespaces", "steps", "observe", "paused", "requests", "labels");
+    static Record start(Call call) {
+        RolloutBody body = call.body(RolloutBody.class);
         Write write = new Write(call);
         Rollout rollout = plan(call.author().rollout(), body);
-        Map<String, JsonObject> named = body.objectsByName("namespaces");
+        Map<String, CandidatesBody> named = new TreeMap<>(body.namespaces());
         named.forEach((namespace, changes) -> {
-            changes.only("values").textsOrNulls("values").forEach((key, value) -> {
+            changes.values().forEach((key, value) -> {
                 write.requireRight(Right.WRITE, namespace);
                 var unused = value == null ? rollout.remove(namespace, key) : rollout.put(namespace, key, value);
             });
@@ -90,19 +92,21 @@ final class RolloutOperations {
         revision.ifPresent(seen -> write.conditions(named.keySet(), write.namespaces(), seen)
                 .forEach(condition -> rollout.ifRevision(condition.namespace(), seen)));
         RolloutPreview preview = rollout.preview();
-        Map<String, Object> answer = write.isDryRun()
-                ? write.dryRunAnswer(preview.failure().map(Problem::of), preview.changes())
-                : started(
-                        call, rollout, () -> revision.ifPresent(seen -> write.requireUnchanged(named.keySet(), seen)));
-        return write.withRollouts(Json.copyOf(answer).with("plan", preview.plan()), other -> false);
+        if (write.isDryRun()) {
+            return write.dryRunAnswer(preview);
+        }
+        String id =
+                started(call, rollout, () -> revision.ifPresent(seen -> write.requireUnchanged(named.keySet(), seen)));
+        return new StartedRollout(
+                id, call.position().toString(), preview.plan(), List.of(), write.openRollouts(List.of()));
     }
 
     /** The library reports a failed condition like any other refusal of a rollout, so the conditions are checked again then. */
-    private static Map<String, Object> started(Call call, Rollout rollout, Runnable requireConditions) {
+    private static String started(Call call, Rollout rollout, Runnable requireConditions) {
         try {
             String id = rollout.start().join();
             call.refreshWithoutTokenCheck();
-            return Json.object("id", id, "position", call.position());
+            return id;
         } catch (CompletionException e) {
             if (e.getCause() instanceof RolloutException) {
                 call.refreshWithoutTokenCheck();
@@ -112,17 +116,17 @@ final class RolloutOperations {
         }
     }
 
-    private static Rollout plan(Rollout rollout, JsonObject body) {
-        Audience audience = body.is("requests") ? Audience.requests() : Audience.nodes();
-        for (Map.Entry<String, String> label : body.textsByName("labels").entrySet()) {
+    private static Rollout plan(Rollout rollout, RolloutBody body) {
+        Audience audience = body.requests() ? Audience.requests() : Audience.nodes();
+        for (Map.Entry<String, String> label : body.labels().entrySet()) {
             audience = audience.label(label.getKey(), label.getValue());
         }
-        rollout.to(audience).steps(body.texts("steps").stream().map(Step::parse).toArray(Step[]::new));
-        body.findText("observe").ifPresent(time -> rollout.observe(Query.duration("observe", time)));
-        return body.is("paused") ? rollout.paused() : rollout;
+        rollout.to(audience).steps(body.steps().stream().map(Step::parse).toArray(Step[]::new));
+        body.observe().ifPresent(time -> rollout.observe(Query.duration("observe", time)));
+        return body.paused() ? rollout.paused() : rollout;
     }
 
-    static Map<String, ?> control(Call call) {
+    static Record control(Call call) {
         RolloutRecord record = readable(call);
         Write write = new Write(call);
         record.namespaces().forEach(namespace -> write.requireRight(Right.WRITE, namespace));
@@ -157,36 +161,42 @@ final class RolloutOperations {
     }
 
     /** The candidates are compared as they are stored. A note may quote a value of any of its namespaces, and the reason to leave out a node may name one. */
-    private static Map<String, Object> json(Call call, RolloutStatus rollout) {
+    private static RolloutView view(Call call, RolloutStatus rollout) {
         boolean readsAll = rollout.namespaces().stream().allMatch(call::mayRead);
         State state = call.state();
-        List<Map<String, Object>> differences = rollout.namespaces().stream()
+        List<DifferenceView> differences = rollout.namespaces().stream()
                 .filter(namespace -> call.mayRead(namespace)
                         && Rollouts.findOpen(state, rollout.id()).isPresent())
                 .map(namespace -> candidates(state, namespace, rollout.id()))
                 .toList();
-        return Json.copyOf(SharedJson.notice(call, rollout))
-                .with("phase", rollout.phase())
-                .with("step", rollout.step())
-                .with("steps", rollout.steps())
-                .with("labels", rollout.audience().labels())
-                .with("observationMillis", rollout.observation().toMillis())
-                .with("started", rollout.started())
-                .with("reason", rollout.reason())
-                .with("revision", rollout.revision())
-                .with("note", readsAll ? rollout.note() : "")
-                .with("summary", readsAll ? rollout.toString() : "rollout " + rollout.id() + ", " + rollout.progress())
-                .with("differences", differences)
-                .with("nodes", rollout.nodes())
-                .with("cutOffHolders", rollout.cutOffHolders())
-                .with("otherNodes", readsAll ? rollout.otherNodes() : Map.of());
+        RolloutNotice notice = Views.notice(call, rollout);
+        return new RolloutView(
+                notice.id(),
+                notice.namespaces(),
+                notice.author(),
+                notice.progress(),
+                notice.audience(),
+                rollout.phase(),
+                rollout.step(),
+                rollout.steps().stream().map(Step::toString).toList(),
+                rollout.audience().labels(),
+                rollout.observation().toMillis(),
+                rollout.started(),
+                rollout.reason(),
+                rollout.revision(),
+                readsAll ? rollout.note() : "",
+                readsAll ? rollout.toString() : "rollout " + rollout.id() + ", " + rollout.progress(),
+                differences,
+                rollout.nodes(),
+                rollout.cutOffHolders(),
+                readsAll ? rollout.otherNodes() : Map.of());
     }
 
     /** A copy of a comparison is not sealed, so the answer has the stored texts. */
-    private static Map<String, Object> candidates(State state, String namespace, String id) {
+    private static DifferenceView candidates(State state, String namespace, String id) {
         Comparison stored = RolloutStatuses.changes(state, namespace, id);
         Comparison copy =
                 new Comparison(stored.from(), stored.to(), stored.added(), stored.changed(), stored.removed());
-        return Json.copyOf(SharedJson.difference(state, namespace, copy)).flag("sealed", stored.isSealed());
+        return Views.difference(state, namespace, copy, stored.isSealed());
     }
 }

@@ -1,7 +1,6 @@
 package dev.confab.internal.api;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -41,14 +40,14 @@ record Route(
      * @param line the method and the path
      * @param parameters their names, with blanks between them
      */
-    static Route json(String line, String parameters, Kind kind, Function<Call, Map<String, ?>> handler) {
+    static Route json(String line, String parameters, Kind kind, Function<Call, Record> handler) {
         return of(line, parameters, kind, call -> isLast -> Call.ok(handler.apply(call)));
     }
 
     /** As {@link #json}, for an answer that changes only with the node's position, which is its ETag. */
-    static Route tagged(String path, String parameters, Kind kind, Function<Call, Map<String, ?>> handler) {
+    static Route tagged(String path, String parameters, Kind kind, Function<Call, Record> handler) {
         return of("GET " + path, parameters, kind, call -> isLast -> {
-            Map<String, ?> json =
+            Record json =
                     handler.apply(call); // a denial or an error comes before the conditions: RFC 9110, section 13.2.1
             return Objects.requireNonNullElseGet(
                     Conditions.of(call).answerWithoutBody(call.position()),

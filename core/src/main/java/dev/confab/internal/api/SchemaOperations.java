@@ -4,10 +4,12 @@ import dev.confab.ConfigSchema;
 import dev.confab.DryRun;
 import dev.confab.SchemaChange;
 import dev.confab.access.Right;
-import dev.confab.internal.json.Json;
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.api.message.ValueMessages.SchemaView;
+import dev.confab.internal.api.message.ValueMessages.ViolationView;
+import dev.confab.internal.api.message.WriteMessages.RulesBody;
 import dev.confab.model.InvalidValueException;
 import dev.confab.schema.Rule;
+import dev.confab.schema.RuleSyntaxException;
 import dev.confab.schema.Violation;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,46 +22,40 @@ import org.jspecify.annotations.Nullable;
 final class SchemaOperations {
     private SchemaOperations() {}
 
-    static Map<String, ?> read(Call call) {
+    static Record read(Call call) {
         String namespace = call.readableNamespace();
         Map<String, String> rules = new LinkedHashMap<>();
         call.state().schemaOf(namespace).rules().forEach(rule -> rules.put(rule.target(), rule.text()));
-        return Json.object(
-                "namespace",
+        return new SchemaView(
                 namespace,
-                "rules",
                 rules,
-                "breaches",
-                SharedJson.violations(call.author().schema(namespace).breaches()));
+                ViolationView.of(call.author().schema(namespace).breaches()));
     }
 
     /** Sets the rules of the body, and removes those that are null in it. If it replaces, it also removes those that it does not name. */
-    static Map<String, ?> write(Call call, boolean isReplacing) {
+    static Record write(Call call, boolean isReplacing) {
         String namespace = call.query().part("namespace");
-        JsonObject body = call.body("rules").requireObject("rules");
+        RulesBody body = call.body(RulesBody.class);
         Write write = new Write(call).requireRight(Right.SCHEMA, namespace);
         long revision = Conditions.of(call).revision().orElseGet(() -> synced(call));
         Rule[] wanted = wanted(
-                isReplacing ? List.of() : call.state().schemaOf(namespace).rules(), body.textsOrNulls("rules"));
+                isReplacing ? List.of() : call.state().schemaOf(namespace).rules(), body.rules());
         boolean isForced = call.query().is("force");
         ConfigSchema checked = call.author().schema(namespace).ifRevision(revision);
         ConfigSchema schema = isForced ? checked.force() : checked;
         if (!write.isDryRun()) {
             SchemaChange change = schema.replace(wanted).join();
-            return Json.copyOf(write.answer(change.outcome()))
-                    .with("breaches", isForced ? SharedJson.violations(change.breaches()) : null);
+            return (isForced ? write.withBreaches(change.breaches()) : write).answer(change.outcome());
         }
         DryRun dryRun = schema.dryRunReplace(wanted);
-        return Json.copyOf(write.dryRunAnswer(dryRun))
-                .with(
-                        "breaches",
-                        isForced && dryRun.isAccepted()
-                                ? SharedJson.violations(violations(checked.dryRunReplace(wanted)))
-                                : null);
+        if (isForced && dryRun.isAccepted()) {
+            write.withBreaches(violations(checked.dryRunReplace(wanted)));
+        }
+        return write.dryRunAnswer(dryRun);
     }
 
     /** Returns the texts as they are stored; throws a {@link RuleSyntaxException} if one is no rule. */
-    static SortedMap<String, @Nullable String> texts(SortedMap<String, @Nullable String> rules) {
+    static SortedMap<String, @Nullable String> texts(Map<String, @Nullable String> rules) {
         SortedMap<String, @Nullable String> texts = new TreeMap<>();
         rules.forEach((target, text) ->
                 texts.put(target, text == null ? null : Rule.parse(target, text).text()));

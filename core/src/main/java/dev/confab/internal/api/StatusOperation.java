@@ -7,15 +7,15 @@ import dev.confab.access.AccessMode;
 import dev.confab.access.Grant;
 import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.api.message.NodeMessages.StatusView;
 import dev.confab.internal.gossip.membership.Member;
-import dev.confab.internal.json.Json;
+import dev.confab.internal.node.Diagnosis;
 import dev.confab.internal.voters.Placement;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.runtime.ClusterReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -26,7 +26,7 @@ final class StatusOperation {
 
     private StatusOperation() {}
 
-    static Map<String, ?> status(Call call) {
+    static Record status(Call call) {
         Confab confab = call.confab();
         call.requireReadable(Grant.EVERYTHING);
         awaitPeerHeads(
@@ -48,31 +48,38 @@ final class StatusOperation {
                 .filter(status.unprotected()::contains)
                 .sorted()
                 .toList();
-        Findings findings =
-                new Findings(status, cluster, restarts, isProtected ? unprotected : List.of(), isDiscovered);
+        List<String> voters =
+                cluster.voters().stream().map(ClusterReport.Voter::node).toList();
         Placement placement = call.node()
                 .cluster()
-                .placementOf(cluster.voters().stream()
-                        .map(voter -> PeerId.of(voter.node()))
-                        .toList());
-        Map<String, Object> json = Json.object()
-                .with("revision", status.head().revision())
-                .with("leader", status.leader())
-                .with("rules", status.rules())
-                .with("access", mode.name().toLowerCase(Locale.ROOT))
-                .with("protected", isProtected)
-                .with("unprotected", unprotected)
-                .with("problem", status.problem())
-                .with("survives", placement.survivedLevels())
-                .with("fatalLosses", placement.fatalLosses())
-                .with("placement", placement.describe())
-                .with(
-                        "nodes",
-                        NodeRow.of(nodes, cluster.voters()).stream()
-                                .map(node -> node.json(findings))
-                                .toList());
-        json.putAll(findings.json());
-        return json;
+                .placementOf(voters.stream().map(PeerId::of).toList());
+        List<Diagnosis.Finding> findings = findings(status, cluster, isDiscovered);
+        NodeViews views = new NodeViews(status, cluster, restarts);
+        return new StatusView(
+                status.head().revision(),
+                status.leader(),
+                status.rules(),
+                mode.name().toLowerCase(Locale.ROOT),
+                isProtected,
+                unprotected,
+                status.problem(),
+                placement.survivedLevels(),
+                placement.fatalLosses(),
+                placement.describe(),
+                views.of(nodes),
+                voters,
+                findings.stream().map(Diagnosis.Finding::line).toList(),
+                findings.stream().map(found -> found.code().toString()).toList(),
+                views.notes(isProtected ? unprotected : List.of()));
+    }
+
+    /** A command that has joined for a moment is not among the nodes that are asked. */
+    private static List<Diagnosis.Finding> findings(Status own, ClusterReport cluster, boolean hasPods) {
+        Diagnosis diagnosis = new Diagnosis(hasPods);
+        if (cluster.nodes().stream().noneMatch(report -> report.node().equals(own.node()))) {
+            own.problem().ifPresent(diagnosis::addLocalProblem);
+        }
+        return diagnosis.addCluster(cluster, own.leader().isPresent()).findings();
     }
 
     private static PeerStatus self(Call call, Status status) {

@@ -4,7 +4,6 @@ import dev.confab.internal.http.Response;
 import dev.confab.internal.json.Json;
 import dev.confab.model.Token;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +21,7 @@ record TaggedRead(Call call, List<String> namespaces, Supplier<Optional<TaggedRe
      * @param revision of its last change
      */
     record Resource(long revision, String contentType, Supplier<String> body) {
-        static Resource json(long revision, Supplier<Map<String, ?>> json) {
+        static Resource json(long revision, Supplier<Record> json) {
             return new Resource(revision, Response.JSON, () -> Json.line(json.get()));
         }
     }

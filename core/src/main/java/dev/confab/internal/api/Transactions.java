@@ -1,26 +1,27 @@
 package dev.confab.internal.api;
 
 import dev.confab.Transaction;
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.api.message.WriteMessages.ChangeBody;
+import dev.confab.internal.api.message.WriteMessages.ConditionBody;
+import dev.confab.internal.api.message.WriteMessages.TransactionBody;
 import dev.confab.internal.state.NameRules;
 import dev.confab.model.Token;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Writes of single keys, and transactions. */
 final class Transactions {
     private Transactions() {}
 
-    static Map<String, ?> put(Call call) {
+    static Record put(Call call) {
         Optional<Duration> expiresAfter =
                 call.query().find("expiresAfter").map(text -> Query.duration("expiresAfter", text));
         String value = call.bodyText();
         return ofKey(call, (transaction, namespace, key) -> put(transaction, namespace, key, value, expiresAfter));
     }
 
-    static Map<String, ?> remove(Call call) {
+    static Record remove(Call call) {
         return ofKey(call, Transaction::remove);
     }
 
@@ -28,7 +29,7 @@ final class Transactions {
         Transaction apply(Transaction transaction, String namespace, String key);
     }
 
-    private static Map<String, ?> ofKey(Call call, KeyChange change) {
+    private static Record ofKey(Call call, KeyChange change) {
         String namespace = call.query().part("namespace");
         String key = NameRules.requireKey(call.query().part("key"));
         Write write = new Write(call).requireWrite(namespace, List.of(key));
@@ -39,56 +40,60 @@ final class Transactions {
         return write.run(transaction::dryRun, transaction::commit);
     }
 
-    static Map<String, ?> commit(Call call) {
-        JsonObject body = call.body("conditions", "changes", "onlyIfChanged", "effectiveAt");
+    static Record commit(Call call) {
+        TransactionBody body = call.body(TransactionBody.class);
         Write write = new Write(call);
         Transaction transaction = call.author().transaction();
-        if (body.objects("changes").isEmpty()) {
+        if (body.changes().isEmpty()) {
             throw new IllegalArgumentException("a transaction must have changes, had none");
         }
-        body.objects("changes").forEach(change -> addChange(change, transaction, write));
-        body.objects("conditions").forEach(condition -> addCondition(call, condition, transaction));
+        body.changes().forEach(change -> addChange(change, transaction, write));
+        body.conditions().forEach(condition -> addCondition(call, condition, transaction));
         Conditions.of(call)
                 .revision()
                 .ifPresent(revision ->
                         write.namespaces().forEach(namespace -> transaction.ifRevision(namespace, revision)));
-        if (body.is("onlyIfChanged")) {
+        if (body.onlyIfChanged()) {
             transaction.onlyIfChanged();
         }
-        body.findText("effectiveAt").ifPresent(time -> transaction.effectiveAt(Query.time("effectiveAt", time)));
+        body.effectiveAt().ifPresent(time -> transaction.effectiveAt(Query.time("effectiveAt", time)));
         return write.run(transaction::dryRun, transaction::commit);
     }
 
-    private static void addChange(JsonObject change, Transaction transaction, Write write) {
-        String namespace = change.text("namespace");
-        String key = change.text("key");
-        write.requireWrite(namespace, List.of(key));
-        if (change.is("remove")) {
-            change.only("namespace", "key", "remove");
-            transaction.remove(namespace, key);
-        } else {
-            change.only("namespace", "key", "value", "expiresAfter", "remove");
+    private static void addChange(ChangeBody change, Transaction transaction, Write write) {
+        write.requireWrite(change.namespace(), List.of(change.key()));
+        if (change.remove() && change.value().or(change::expiresAfter).isEmpty()) {
+            transaction.remove(change.namespace(), change.key());
+        } else if (!change.remove() && change.value().isPresent()) {
             put(
                     transaction,
-                    namespace,
-                    key,
-                    change.text("value"),
-                    change.findText("expiresAfter").map(text -> Query.duration("expiresAfter", text)));
+                    change.namespace(),
+                    change.key(),
+                    change.value().get(),
+                    change.expiresAfter().map(text -> Query.duration("expiresAfter", text)));
+        } else {
+            throw new IllegalArgumentException(
+                    "a change must have either a value, perhaps with expiresAfter, or remove");
         }
     }
 
     /** A condition tells something of its namespace, so it needs {@code READ}. */
-    private static void addCondition(Call call, JsonObject condition, Transaction transaction) {
-        String namespace = call.requireReadable(condition.text("namespace"));
-        if (condition.has("unchangedSince")) {
-            Token position = Query.position(
-                    "unchangedSince",
-                    condition.only("namespace", "unchangedSince").text("unchangedSince"));
+    private static void addCondition(Call call, ConditionBody condition, Transaction transaction) {
+        String namespace = call.requireReadable(condition.namespace());
+        if (condition.unchangedSince().isPresent()
+                && condition.key().isEmpty()
+                && condition.version().isEmpty()) {
+            Token position =
+                    Query.position("unchangedSince", condition.unchangedSince().get());
             call.reach(position);
             transaction.ifRevision(namespace, position.revision());
-        } else {
+        } else if (condition.unchangedSince().isEmpty()
+                && condition.key().isPresent()
+                && condition.version().isPresent()) {
             transaction.ifVersion(
-                    namespace, condition.only("namespace", "key", "version").text("key"), condition.number("version"));
+                    namespace, condition.key().get(), condition.version().get());
+        } else {
+            throw new IllegalArgumentException("a condition must have either key and version, or unchangedSince");
         }
     }
 

@@ -3,15 +3,21 @@ package dev.confab.internal.api;
 import dev.confab.DryRun;
 import dev.confab.access.Right;
 import dev.confab.history.Comparison;
-import dev.confab.internal.json.Json;
+import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
+import dev.confab.internal.api.message.ValueMessages.ViolationView;
+import dev.confab.internal.api.message.WriteMessages.DryRunView;
+import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.Condition;
 import dev.confab.model.Limit;
 import dev.confab.model.LimitExceededException;
 import dev.confab.model.Outcome;
+import dev.confab.model.Token;
 import dev.confab.model.VersionedValue;
 import dev.confab.rollout.RolloutPhase;
+import dev.confab.rollout.RolloutPreview;
 import dev.confab.rollout.RolloutStatus;
+import dev.confab.schema.Violation;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -25,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What all writes share: the check of rights, the dry run, and the form of the answer. Used once. */
 final class Write {
@@ -35,6 +42,8 @@ final class Write {
     private final boolean isDryRun;
     private final Map<String, Set<String>> keysByNamespace = new TreeMap<>();
     private Optional<Problem> denial = Optional.empty();
+    private Optional<List<ViolationView>> breaches = Optional.empty();
+    private @Nullable List<RolloutStatus> concerned;
 
     Write(Call call) {
         this.call = call;
@@ -112,64 +121,77 @@ final class Write {
     }
 
     /** Makes the dry run or the write, whichever the call asks for. */
-    Map<String, Object> run(Supplier<DryRun> dryRun, Supplier<CompletableFuture<Outcome>> commit) {
+    Record run(Supplier<DryRun> dryRun, Supplier<CompletableFuture<Outcome>> commit) {
         return isDryRun ? dryRunAnswer(dryRun.get()) : answer(commit.get().join());
     }
 
-    Map<String, Object> dryRunAnswer(DryRun dryRun) {
+    DryRunView dryRunAnswer(DryRun dryRun) {
         return dryRunAnswer(dryRun, dryRun.differences());
     }
 
     /** Returns the answer to a dry run, with those differences by namespace. */
-    Map<String, Object> dryRunAnswer(DryRun dryRun, Map<String, Comparison> differences) {
+    DryRunView dryRunAnswer(DryRun dryRun, Map<String, Comparison> differences) {
         Optional<Problem> refusal = dryRun.failure()
                 .map(Problem::of)
                 .or(() -> dryRun.outcome()
                         .filter(Outcome.Conflict.class::isInstance)
                         .map(outcome -> conflict((Outcome.Conflict) outcome)));
-        return withRollouts(
-                dryRunAnswer(refusal, differences),
-                rollout -> dryRun.abortedRollouts().contains(rollout.id()));
+        return dryRunAnswer(refusal, differences, dryRun.abortedRollouts(), Optional.empty());
     }
 
     /** The position is from before the dry run, so a write with it in {@code If-Match} does what was shown, or nothing. */
-    Map<String, Object> dryRunAnswer(Optional<Problem> refusal, Map<String, Comparison> differences) {
-        return Json.object()
-                .with("accepted", refusal.isEmpty() && denial.isEmpty())
-                .with("revision", call.state().revision())
-                .with("position", call.position())
-                .with(
-                        "differences",
-                        differences.entrySet().stream()
-                                .filter(entry -> call.mayRead(SystemNamespaces.subject(entry.getKey())))
-                                .map(entry -> SharedJson.difference(call.state(), entry.getKey(), entry.getValue()))
-                                .toList())
-                .with("refusal", refusal.map(Problem::json))
-                .with("denial", denial.map(Problem::json))
-                .flag("mayBeDenied", call.caller().mayBeDenied(call.state()));
+    private DryRunView dryRunAnswer(
+            Optional<Problem> refusal,
+            Map<String, Comparison> differences,
+            Collection<String> aborted,
+            Optional<List<String>> plan) {
+        return new DryRunView(
+                refusal.isEmpty() && denial.isEmpty(),
+                call.state().revision(),
+                call.position().toString(),
+                differences.entrySet().stream()
+                        .filter(entry -> call.mayRead(SystemNamespaces.subject(entry.getKey())))
+                        .map(entry -> Views.difference(call.state(), entry.getKey(), entry.getValue(), false))
+                        .toList(),
+                refusal.map(Problem::json),
+                denial.map(Problem::json),
+                call.caller().mayBeDenied(call.state()),
+                plan,
+                rollouts(rollout -> aborted.contains(rollout.id())),
+                openRollouts(aborted),
+                breaches);
+    }
+
+    DryRunView dryRunAnswer(RolloutPreview preview) {
+        return dryRunAnswer(
+                preview.failure().map(Problem::of), preview.changes(), List.of(), Optional.of(preview.plan()));
+    }
+
+    /** Adds to the answer the values that break forced rules. */
+    Write withBreaches(List<Violation> violations) {
+        breaches = Optional.of(ViolationView.of(violations));
+        return this;
     }
 
     /** Returns the answer to a write that was decided, or throws its conflict. */
-    Map<String, Object> answer(Outcome outcome) {
+    WriteView answer(Outcome outcome) {
         if (outcome instanceof Outcome.Conflict conflict) {
             throw conflict(conflict);
         }
         call.refreshWithoutTokenCheck();
         boolean isCommitted = outcome instanceof Outcome.Committed;
-        Map<String, Object> answer = Json.object()
-                .with("outcome", isCommitted ? "committed" : "unchanged")
-                .with("revision", outcome.revision())
-                .with(
-                        "position",
-                        outcome instanceof Outcome.Committed committed
-                                ? committed.token()
-                                : call.position(outcome.revision()))
-                .with("setBy", setBy(outcome));
-        return withRollouts(
-                answer,
-                rollout -> isCommitted
+        Token position =
+                outcome instanceof Outcome.Committed committed ? committed.token() : call.position(outcome.revision());
+        return new WriteView(
+                isCommitted ? "committed" : "unchanged",
+                outcome.revision(),
+                position.toString(),
+                setBy(outcome),
+                rollouts(rollout -> isCommitted
                         && rollout.phase() == RolloutPhase.ABORTED
-                        && rollout.revision() == outcome.revision());
+                        && rollout.revision() == outcome.revision()),
+                openRollouts(List.of()),
+                breaches);
     }
 
     private Problem conflict(Outcome.Conflict conflict) {
@@ -181,11 +203,7 @@ final class Write {
         return new Problem(
                 Conditions.of(call).isGiven() ? Problem.Type.PRECONDITION_FAILED : Problem.Type.CONFLICT,
                 what + ", so nothing was written; read again, then decide",
-                Json.object()
-                        .with("revision", conflict.revision())
-                        .with("namespace", namespace)
-                        .with("key", key)
-                        .with("actual", conflict.actual()));
+                new Problem.Conflict(conflict.revision(), namespace, key, conflict.actual()));
     }
 
     /** Its commit and the commits that set its keys, newest first: a repeated import changes nothing, and may still be rejected by a node. */
@@ -203,23 +221,20 @@ final class Write {
                 .toList();
     }
 
-    /** Names the rollouts that it aborts, and those that stay open in its namespaces: their candidates stay in use. */
-    Map<String, Object> withRollouts(Map<String, Object> answer, Predicate<RolloutStatus> isAborted) {
-        List<RolloutStatus> concerned = call.confab().rollouts().stream()
-                .filter(rollout -> !Collections.disjoint(rollout.namespaces(), namespaces()))
+    /** The rollouts that stay open in its namespaces: their candidates stay in use. */
+    List<RolloutNotice> openRollouts(Collection<String> aborted) {
+        return rollouts(rollout -> rollout.phase().isOpen() && !aborted.contains(rollout.id()));
+    }
+
+    private List<RolloutNotice> rollouts(Predicate<RolloutStatus> which) {
+        if (concerned == null) {
+            concerned = call.confab().rollouts().stream()
+                    .filter(rollout -> !Collections.disjoint(rollout.namespaces(), namespaces()))
+                    .toList();
+        }
+        return concerned.stream()
+                .filter(which)
+                .map(rollout -> Views.notice(call, rollout))
                 .toList();
-        return Json.copyOf(answer)
-                .with(
-                        "abortedRollouts",
-                        concerned.stream()
-                                .filter(isAborted)
-                                .map(rollout -> SharedJson.notice(call, rollout))
-                                .toList())
-                .with(
-                        "openRollouts",
-                        concerned.stream()
-                                .filter(rollout -> rollout.phase().isOpen() && !isAborted.test(rollout))
-                                .map(rollout -> SharedJson.notice(call, rollout))
-                                .toList());
     }
 }

@@ -1,6 +1,7 @@
 package dev.confab.internal.history;
 
 import dev.confab.history.Comparison;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
 import java.util.function.Predicate;
@@ -48,13 +49,10 @@ public record ComparisonText(Comparison comparison, Predicate<String> isSecret) 
             String before = before(key);
             String after = after(key);
             String change = before == null ? "added" : after == null ? "removed" : "changed";
-            lines.append("{\"change\":\"").append(change).append('"');
-            JsonStrings.field(lines, "key", key);
-            JsonStrings.field(lines, "from", comparison.from());
-            JsonStrings.field(lines, "to", comparison.to());
-            JsonStrings.field(lines, "before", before);
-            JsonStrings.field(lines, "after", after);
-            lines.append("}\n");
+            lines.append(Json.line(
+                    Json.object("change", change, "key", key, "from", comparison.from(), "to", comparison.to())
+                            .with("before", before)
+                            .with("after", after)));
         }
         return lines.toString();
     }

@@ -1,15 +1,43 @@
 package dev.confab.internal.json;
 
 import dev.confab.internal.text.Escapes;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Maps, lists, texts, numbers and booleans as JSON on one line. */
+/**
+ * Writes records, maps, lists, numbers and booleans as JSON, and anything else as its text. The components of a record are its members;
+ * one that is null or an empty optional is left out. {@link JsonObject#as} reads a record back.
+ */
 public final class Json {
 
-    private final StringBuilder text = new StringBuilder();
+    /** A boolean that is left out if it is false. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    public @interface Flag {}
+
+    /** The name of a member, if Java does not allow it for the component. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    public @interface Name {
+        String value();
+    }
+
+    /** A map whose values may be null. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    public @interface WithNulls {}
+
+    /** A map that must be given, because an empty one would remove everything. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    public @interface Required {}
 
     private Json() {}
 
@@ -22,50 +50,67 @@ public final class Json {
         return members;
     }
 
-    /** Returns a new object with those members. */
-    public static Members copyOf(Map<String, ?> members) {
-        Members copy = new Members();
-        members.forEach(copy::with);
-        return copy;
+    /** Returns a new object with the members of that record. */
+    public static Members copyOf(Record value) {
+        return RecordShape.of(value.getClass()).members(value);
     }
 
-    /** As {@link #write}, with a line break at the end. */
+    /** As {@link #write(Object)}, with a line break at the end. */
     public static String line(Object value) {
         return write(value) + "\n";
     }
 
+    /** Returns it on one line. */
     public static String write(Object value) {
-        Json json = new Json();
-        json.append(value);
-        return json.text.toString();
+        StringBuilder text = new StringBuilder();
+        write(value, text::append);
+        return text.toString();
     }
 
-    private void append(@Nullable Object value) {
-        if (value instanceof JsonObject object) {
-            append(object.members());
-        } else if (value instanceof Map<?, ?> members) {
-            text.append('{');
-            for (Iterator<? extends Map.Entry<?, ?>> all = members.entrySet().iterator(); all.hasNext(); ) {
-                Map.Entry<?, ?> member = all.next();
-                text.append(Escapes.json(String.valueOf(member.getKey()))).append(':');
-                append(member.getValue());
-                text.append(all.hasNext() ? "," : "");
-            }
-            text.append('}');
-        } else if (value instanceof Collection<?> elements) {
-            text.append('[');
-            for (Iterator<?> all = elements.iterator(); all.hasNext(); ) {
-                append(all.next());
-                text.append(all.hasNext() ? "," : "");
-            }
-            text.append(']');
-        } else if (value == null
+    /** Passes that line on in pieces. */
+    public static void write(Object value, Consumer<String> out) {
+        write(value, "", out);
+    }
+
+    /** Returns it as a file, with two spaces for each level. */
+    public static String indented(Object value) {
+        StringBuilder text = new StringBuilder();
+        write(value, "\n", text::append);
+        return text + "\n";
+    }
+
+    private static void write(@Nullable Object value, String lineBreak, Consumer<String> out) {
+        if (value == null
                 || value instanceof Number
                 || value instanceof Boolean
                 || value instanceof JsonParser.Numeral) {
-            text.append(value);
+            out.accept(String.valueOf(value));
+        } else if (value instanceof Record parts) {
+            write(copyOf(parts), lineBreak, out);
+        } else if (value instanceof JsonObject object) {
+            write(object.members(), lineBreak, out);
+        } else if (value instanceof Map<?, ?> members) {
+            out.accept("{");
+            writeAll(members.entrySet(), lineBreak, out);
+            out.accept("}");
+        } else if (value instanceof Map.Entry<?, ?> member) {
+            out.accept(Escapes.json(String.valueOf(member.getKey())) + (lineBreak.isEmpty() ? ":" : ": "));
+            write(member.getValue(), lineBreak, out);
+        } else if (value instanceof Collection<?> elements) {
+            out.accept("[");
+            writeAll(elements, lineBreak, out);
+            out.accept("]");
         } else {
-            text.append(Escapes.json(value.toString()));
+            out.accept(Escapes.json(value.toString()));
+        }
+    }
+
+    private static void writeAll(Collection<?> parts, String lineBreak, Consumer<String> out) {
+        String inner = lineBreak.isEmpty() ? "" : lineBreak + "  ";
+        for (Iterator<?> all = parts.iterator(); all.hasNext(); ) {
+            out.accept(inner);
+            write(all.next(), inner, out);
+            out.accept(all.hasNext() ? "," : lineBreak);
         }
     }
 }

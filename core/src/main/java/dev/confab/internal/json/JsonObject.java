@@ -3,10 +3,10 @@ package dev.confab.internal.json;
 import dev.confab.internal.text.Escapes;
 import dev.confab.schema.Violation;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -32,40 +32,34 @@ public final class JsonObject {
         return asObject("the whole", JsonParser.parse(text.startsWith("\uFEFF") ? text.substring(1) : text, valuesMax));
     }
 
-    /** Returns those members as a client would read them. */
-    public static JsonObject of(Map<String, ?> members) {
-        return parse(Json.write(members));
+    /** Returns a map or a record as a client would read it. */
+    public static JsonObject of(Object value) {
+        return parse(Json.write(value));
     }
 
-    /** Returns this, unless that member is not an object: a missing one must not pass for an empty one. */
-    public JsonObject requireObject(String name) {
-        asObject(name, members.get(name));
-        return this;
+    /** Returns this as that record, without the members that a later release has added. */
+    public <T extends Record> T as(Class<T> type) {
+        return type.cast(new RecordReader(false).read(this, type));
     }
 
-    /** Returns this, unless it has another member than these: a mistyped one must not pass for a missing one. */
-    public JsonObject only(String... names) {
+    /** As {@link #as}, but refuses an unknown member: a mistyped one must not pass for a missing one. */
+    public <T extends Record> T asExactly(Class<T> type) {
+        return type.cast(new RecordReader(true).read(this, type));
+    }
+
+    /** Refuses other members than these. */
+    void requireOnly(List<String> names) {
         for (String name : members.keySet()) {
-            if (!List.of(names).contains(name)) {
+            if (!names.contains(name)) {
                 throw new IllegalArgumentException(
                         "expected the members " + String.join(", ", names) + ", found " + quoted(name));
             }
         }
-        return this;
     }
 
     /** The members in their order, as {@link Json#write} takes them. */
     public Map<String, @Nullable Object> members() {
         return members;
-    }
-
-    /** Returns a new map of those of these members that it has, in the order of the arguments. */
-    public Map<String, Object> select(String... names) {
-        Map<String, Object> selected = new LinkedHashMap<>();
-        for (String name : names) {
-            find(name).ifPresent(value -> selected.put(name, value));
-        }
-        return selected;
     }
 
     public boolean has(String name) {
@@ -82,19 +76,26 @@ public final class JsonObject {
     }
 
     public long number(String name) {
-        if (members.get(name) instanceof JsonParser.Numeral number
-                && number.text().matches("-?\\d{1,18}")) {
+        return asNumber(name, members.get(name));
+    }
+
+    static long asNumber(String name, @Nullable Object value) {
+        if (value instanceof JsonParser.Numeral number && number.text().matches("-?\\d{1,18}")) {
             return Long.parseLong(number.text());
         }
-        throw mismatch(name, "a whole number", members.get(name));
+        throw mismatch(name, "a whole number", value);
     }
 
     /** False if it is missing. */
     public boolean is(String name) {
-        if (find(name).orElse(false) instanceof Boolean flag) {
+        return asFlag(name, members.get(name));
+    }
+
+    static boolean asFlag(String name, @Nullable Object value) {
+        if (Objects.requireNonNullElse(value, false) instanceof Boolean flag) {
             return flag;
         }
-        throw mismatch(name, "true or false", members.get(name));
+        throw mismatch(name, "true or false", value);
     }
 
     public JsonObject object(String name) {
@@ -106,13 +107,13 @@ public final class JsonObject {
     }
 
     public List<JsonObject> objects(String name) {
-        return elements(name).stream()
+        return asList(name, members.get(name)).stream()
                 .map(value -> asObject("an element of " + name, value))
                 .toList();
     }
 
     public List<String> texts(String name) {
-        return elements(name).stream()
+        return asList(name, members.get(name)).stream()
                 .map(value -> asText("an element of " + name, value))
                 .toList();
     }
@@ -122,15 +123,6 @@ public final class JsonObject {
         NavigableMap<String, String> texts = new TreeMap<>();
         findObject(name)
                 .ifPresent(object -> object.members.forEach((key, value) -> texts.put(key, asText(key, value))));
-        return texts;
-    }
-
-    /** As {@link #textsByName}, with null for a member that is null. */
-    public NavigableMap<String, @Nullable String> textsOrNulls(String name) {
-        NavigableMap<String, @Nullable String> texts = new TreeMap<>();
-        findObject(name)
-                .ifPresent(object -> object.members.forEach(
-                        (key, value) -> texts.put(key, value == null ? null : asText(key, value))));
         return texts;
     }
 
@@ -146,29 +138,29 @@ public final class JsonObject {
         return Optional.ofNullable(members.get(name));
     }
 
-    private List<?> elements(String name) {
-        if (find(name).orElse(List.of()) instanceof List<?> elements) {
+    static List<?> asList(String name, @Nullable Object value) {
+        if (Objects.requireNonNullElse(value, List.of()) instanceof List<?> elements) {
             return elements;
         }
-        throw mismatch(name, "an array", members.get(name));
+        throw mismatch(name, "an array", value);
     }
 
     @SuppressWarnings("unchecked") // the parser makes no other maps
-    private static JsonObject asObject(String name, @Nullable Object value) {
+    static JsonObject asObject(String name, @Nullable Object value) {
         if (value instanceof Map<?, ?> map) {
             return new JsonObject((Map<String, @Nullable Object>) map);
         }
         throw mismatch(name, "an object", value);
     }
 
-    private static String asText(String name, @Nullable Object value) {
+    static String asText(String name, @Nullable Object value) {
         if (value == null || value instanceof Map || value instanceof List) {
             throw mismatch(name, "a string", value);
         }
         return value.toString();
     }
 
-    private static IllegalArgumentException mismatch(String name, String expected, @Nullable Object value) {
+    static IllegalArgumentException mismatch(String name, String expected, @Nullable Object value) {
         String found = value == null
                 ? "missing or null"
                 : value instanceof Map

@@ -1,6 +1,7 @@
 package dev.confab.internal.json;
 
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,5 +23,11 @@ public final class Members extends LinkedHashMap<String, Object> {
     /** Adds a member only if it is true. */
     public Members flag(String name, boolean value) {
         return value ? with(name, true) : this;
+    }
+
+    /** Adds those members. */
+    public Members withAll(Map<String, ?> more) {
+        more.forEach(this::with);
+        return this;
     }
 }

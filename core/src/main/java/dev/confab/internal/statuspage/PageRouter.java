@@ -3,6 +3,7 @@ package dev.confab.internal.statuspage;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.http.Request;
 import dev.confab.internal.http.Response;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.node.ClusterView;
 import dev.confab.internal.node.MetricsAccess;
 import dev.confab.internal.node.Node;
@@ -121,7 +122,7 @@ final class PageRouter {
         boolean isJson = request.path().equals(JSON);
         StatusReport report = reports.read(query, request.client().isLocal(), isJson);
         if (isJson) {
-            return Response.of(200, Response.JSON, RecordJson.write(report));
+            return Response.of(200, Response.JSON, Json.line(report));
         }
         return request.header("accept").orElse("").contains("text/html")
                 ? Response.of(200, Response.HTML, HtmlPage.write(report, query))

@@ -1,28 +1,37 @@
 package dev.confab.internal.statuspage;
 
 import dev.confab.access.AccessMode;
+import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.local.BeanContainer.PendingRestart;
+import dev.confab.internal.node.Diagnosis;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.seal.Seals;
 import dev.confab.internal.statuspage.RecentChanges.Recent;
 import dev.confab.internal.statuspage.StatusReport.PendingChange;
+import dev.confab.internal.statuspage.StatusReport.Problem;
 import dev.confab.internal.statuspage.StatusReport.Restart;
 import dev.confab.internal.statuspage.StatusReport.Sealed;
 import dev.confab.internal.statuspage.StatusReport.SealedPrefix;
 import dev.confab.internal.statuspage.StatusReport.Self;
 import dev.confab.internal.statuspage.StatusReport.Voter;
+import dev.confab.internal.text.Passwords;
 import dev.confab.model.Pending;
+import dev.confab.runtime.ClusterReport;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a report out of what a node knows; asks no other one. Thread-safe. */
 final class ReportReader {
 
+    private static final int PROBLEMS_MAX = 25;
     private static final int PENDING_MAX = 20;
     private static final int PENDING_KEYS_MAX = 5;
     private static final int RESTARTS_MAX = 20;
@@ -58,7 +67,7 @@ final class ReportReader {
         return new StatusReport(
                 clock.instant(),
                 self(),
-                Problems.of(node, voters),
+                problems(voters),
                 restarts.size(),
                 restarts.stream().limit(RESTARTS_MAX).map(ReportReader::restart).toList(),
                 RolloutReader.read(node.rollouts().statuses(), hasValues),
@@ -70,6 +79,57 @@ final class ReportReader {
                 pending.stream().map(ReportReader::pendingChange).toList(),
                 sealed(state.seals()),
                 new ConfigurationReader(state, keyPages, hasValues).read(query, listsEmptyNamespaces));
+    }
+
+    /** Only the leader asks the other nodes: if every page did, a monitored fleet would send a question for each pair of nodes. */
+    private List<Problem> problems(List<Voter> voters) {
+        Diagnosis diagnosis = new Diagnosis(node.isReplaceable()).addLocal(node);
+        PeerId self = node.cluster().self().id();
+        Optional<PeerId> leader = node.cluster().leader();
+        if (!voters.isEmpty()) { // a follower may not have asked who leads
+            diagnosis.addVoters(
+                    voters.stream().map(ReportReader::answering).toList(),
+                    leader.isPresent()
+                            || !node.cluster().isVoter()
+                            || node.nodeHealth().isLeaderUnreachable());
+        }
+        if (leader.equals(Optional.of(self))) {
+            node.surveys().recentReports().get().stream()
+                    .filter(report -> !report.node().equals(self.name()))
+                    .forEach(diagnosis::addReport);
+        }
+        List<Diagnosis.Finding> all = diagnosis.findings();
+        Stream<Problem> rest = all.stream()
+                .skip(PROBLEMS_MAX)
+                .limit(1)
+                .map(next -> new Problem(
+                        "There are " + (all.size() - PROBLEMS_MAX) + " more problems.",
+                        "See confab status --json and the nodes' logs.",
+                        next.code()));
+        return Stream.concat(all.stream().limit(PROBLEMS_MAX).map(ReportReader::problem), rest)
+                .toList();
+    }
+
+    private static ClusterReport.Voter answering(Voter voter) {
+        return new ClusterReport.Voter(
+                voter.node(), Optional.empty(), Set.of("alive", "suspect").contains(voter.state()));
+    }
+
+    private static Problem problem(Diagnosis.Finding found) {
+        if (!found.nodes().isEmpty()) {
+            return new Problem(
+                    "On " + Diagnosis.names(found.nodes()) + ": " + Passwords.masked(found.what()), "", found.code());
+        }
+        String what = switch (found.code()) {
+            case NODE_PROBLEM -> found.what();
+            case VALUE_REJECTED -> sentence(Excerpt.ofMessage(found.what()));
+            default -> sentence(found.what());
+        };
+        return new Problem(what, sentence(found.advice()), found.code());
+    }
+
+    private static String sentence(String text) {
+        return text.isEmpty() ? "" : Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".";
     }
 
     private Self self() {

@@ -1,5 +1,6 @@
 package dev.confab.internal.statuspage;
 
+import dev.confab.internal.node.Diagnosis;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +81,7 @@ record StatusReport(
             @Nullable String abort) {}
 
     /** Something to act on, and what to do. */
-    record Problem(String what, String whatToDo) {}
+    record Problem(String what, String whatToDo, Diagnosis.Code code) {}
 
     /** A changed key that a bean of this node takes only at the next start. */
     record Restart(String namespace, String key, String bean) {}

@@ -60,7 +60,7 @@ final class ApiServerTest {
                 assertThat(client.send("GET changes/app?wait=5m&after=" + position)
                                 .json()
                                 .objects("events"))
-                        .map(event -> event.select("kind", "values").toString())
+                        .map(event -> "{kind=" + event.text("kind") + ", values=" + event.textsByName("values") + "}")
                         .containsExactly("{kind=state, values={a=1}}");
             }
             for (String position : List.of(old, foreign.toString())) {

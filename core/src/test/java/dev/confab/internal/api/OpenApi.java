@@ -29,8 +29,8 @@ final class OpenApi {
     private static final Validator SCHEMAS = new ValidatorFactory()
             .withJsonNodeFactory(new SnakeYamlNode.Factory())
             .createValidator();
-    private static final URI PLACE =
-            SCHEMAS.registerSchema(URI.create("urn:openapi"), Json.write(FILE.select("components")));
+    private static final URI PLACE = SCHEMAS.registerSchema(
+            URI.create("urn:openapi"), Json.write(Map.of("components", FILE.object("components"))));
     private static final Map<String, URI> REGISTERED = new HashMap<>();
 
     private OpenApi() {}
@@ -80,12 +80,13 @@ final class OpenApi {
         assertThat(parameter.is("required") && texts.isEmpty())
                 .as("%s lacks %s", request, name)
                 .isFalse();
-        String type = resolved(parameter.object("schema")).select("type").toString();
-        if (type.equals("{type=array}") && !texts.isEmpty()) {
+        String type =
+                String.valueOf(resolved(parameter.object("schema")).members().get("type"));
+        if (type.equals("array") && !texts.isEmpty()) {
             checkValue(parameter, name.equals("revision") ? texts.toString() : Json.write(texts), request);
         } else {
-            texts.forEach(text ->
-                    checkValue(parameter, type.matches(".type=(integer|boolean).") ? text : Json.write(text), request));
+            texts.forEach(
+                    text -> checkValue(parameter, type.matches("integer|boolean") ? text : Json.write(text), request));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.Confab;
 import dev.confab.Status;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.node.Diagnosis;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.runtime.ClusterReport;
 import dev.confab.runtime.ClusterReport.Voter;
@@ -14,26 +15,23 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-final class FindingsTest {
+final class DiagnosisTest {
 
     private static final Status WELL = well();
     private static final List<Voter> VOTERS = List.of(new Voter("a", Optional.empty(), true));
-    private static final PendingRestarts NO_RESTARTS = new PendingRestarts(List.of(), List.of());
 
     @Test
     void shouldNoteRestartsAndOldReleasesWithoutCallingThemProblems() {
-        Findings findings = new Findings(
+        NodeViews views = new NodeViews(
                 WELL,
                 new ClusterReport(VOTERS, List.of(), List.of(), List.of("old")),
-                new PendingRestarts(List.of(new PendingRestarts.Key("a", "prod", "db.url", "pool")), List.of("old")),
-                List.of(),
-                false);
+                new PendingRestarts(List.of(new PendingRestarts.Key("a", "prod", "db.url", "pool")), List.of("old")));
 
-        assertThat(findings.problems()).isEmpty();
-        assertThat(findings.notes())
+        assertThat(problems(views.cluster(), false)).isEmpty();
+        assertThat(views.notes(List.of()))
                 .containsExactly(
                         "old: a release before 0.3.0 cannot report its problems", "a: db.url of prod needs a restart");
-        assertThat(Json.write(findings.json("a"))).contains("\"key\":\"db.url\",\"bean\":\"pool\"");
+        assertThat(Json.write(views.of(List.of()))).contains("\"key\":\"db.url\",\"bean\":\"pool\"");
     }
 
     @Test
@@ -42,7 +40,7 @@ final class FindingsTest {
                 .mapToObj(i -> report("n" + i, "full\ndisk"))
                 .toList();
 
-        assertThat(findings(VOTERS, reports, List.of("mute")).problems())
+        assertThat(findings(VOTERS, reports, List.of("mute")))
                 .satisfiesExactly(
                         first -> assertThat(first).startsWith("mute: no answer"),
                         second -> assertThat(second).isEqualTo("n0, n1, n2, n3, n4 and 2 more: full\ndisk"));
@@ -50,9 +48,8 @@ final class FindingsTest {
 
     @Test
     void shouldNameTheLastKnownVotersIfNoneAnswers() {
-        assertThat(findings(List.of(new Voter("a", Optional.empty(), false)), List.of(), List.of("a"))
-                        .problems())
-                .containsExactly("no voter answers; the last known ones are a: start them");
+        assertThat(findings(List.of(new Voter("a", Optional.empty(), false)), List.of(), List.of("a")))
+                .endsWith("no voter answers; the last known ones are a: start them");
     }
 
     @Test
@@ -60,15 +57,35 @@ final class FindingsTest {
         List<Voter> voters = List.of(VOTERS.get(0), new Voter("b", Optional.empty(), false));
         ClusterReport cluster = new ClusterReport(voters, List.of(), List.of(), List.of());
 
-        assertThat(new Findings(WELL, cluster, NO_RESTARTS, List.of(), true).problems())
-                .singleElement()
+        assertThat(problems(cluster, true))
+                .last()
                 .asString()
                 .contains("voter b does not answer")
                 .doesNotContain("start it");
     }
 
-    private static Findings findings(List<Voter> voters, List<NodeReport> reports, List<String> silent) {
-        return new Findings(WELL, new ClusterReport(voters, reports, silent, List.of()), NO_RESTARTS, List.of(), false);
+    @Test
+    void shouldGiveEachProblemItsCodeTheWorstFirst() {
+        List<Voter> voters = List.of(VOTERS.get(0), new Voter("b", Optional.empty(), false));
+        NodeReport report = new NodeReport("a", Optional.of("full disk"), List.of(), 1);
+
+        Diagnosis diagnosis = new Diagnosis(false)
+                .addCluster(new ClusterReport(voters, List.of(report), List.of("b", "c"), List.of()), true);
+
+        assertThat(diagnosis.findings())
+                .map(found -> found.code().toString())
+                .containsExactly("no-leader", "voter-silent", "node-silent", "node-problem", "value-rejected");
+    }
+
+    private static List<String> findings(List<Voter> voters, List<NodeReport> reports, List<String> silent) {
+        return problems(new ClusterReport(voters, reports, silent, List.of()), false);
+    }
+
+    private static List<String> problems(ClusterReport cluster, boolean hasPods) {
+        return new Diagnosis(hasPods)
+                .addCluster(cluster, true).findings().stream()
+                        .map(Diagnosis.Finding::line)
+                        .toList();
     }
 
     private static NodeReport report(String node, String problem) {

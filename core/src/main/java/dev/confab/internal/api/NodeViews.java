@@ -1,0 +1,89 @@
+package dev.confab.internal.api;
+
+import dev.confab.PeerStatus;
+import dev.confab.Status;
+import dev.confab.gossip.wire.Head;
+import dev.confab.internal.api.message.NodeMessages.NodeView;
+import dev.confab.internal.api.message.NodeMessages.RejectionView;
+import dev.confab.internal.api.message.NodeMessages.RestartView;
+import dev.confab.internal.node.Diagnosis;
+import dev.confab.rollout.PendingRestarts;
+import dev.confab.runtime.ClusterReport;
+import dev.confab.runtime.ClusterReport.Voter;
+import dev.confab.runtime.NodeReport;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Puts together what {@code status} has learned about each node. Immutable. */
+record NodeViews(Status own, ClusterReport cluster, PendingRestarts restarts) {
+
+    /** Returns a view of each peer, and of each voter that was gone before this node joined, sorted by name. */
+    List<NodeView> of(List<PeerStatus> peers) {
+        Map<String, NodeView> rows = new TreeMap<>();
+        for (Voter voter : cluster.voters()) {
+            rows.put(voter.node(), view(voter.node(), "voter", voter.address().orElse("?"), Optional.empty()));
+        }
+        for (PeerStatus peer : peers) {
+            boolean isVoter =
+                    cluster.voters().isEmpty() ? peer.role() == PeerStatus.Role.VOTER : rows.containsKey(peer.node());
+            String role = peer.role() == PeerStatus.Role.LEADER ? "leader" : isVoter ? "voter" : "follower";
+            rows.put(peer.node(), view(peer.node(), role, peer.address(), Optional.of(peer)));
+        }
+        return List.copyOf(rows.values());
+    }
+
+    private NodeView view(String node, String role, String address, Optional<PeerStatus> peer) {
+        Optional<NodeReport> report = cluster.nodes().stream()
+                .filter(each -> each.node().equals(node))
+                .findFirst();
+        List<RestartView> keys = restarts.keys().stream()
+                .filter(key -> key.node().equals(node))
+                .map(key -> new RestartView(key.namespace(), key.key(), key.bean()))
+                .toList();
+        return new NodeView(
+                node,
+                role,
+                peer.map(known -> known.state().name().toLowerCase(Locale.ROOT)).orElse(NodeView.SILENT),
+                peer.flatMap(PeerStatus::head).map(Head::revision),
+                peer.flatMap(known -> known.lag().stream().boxed().findFirst()),
+                peer.flatMap(PeerStatus::lastHeard).map(Duration::toMillis),
+                address,
+                node.equals(own.node()) ? own.certificate() : peer.flatMap(PeerStatus::certificate),
+                peer.map(PeerStatus::labels).orElse(Map.of()),
+                report.flatMap(NodeReport::problem),
+                report.map(known -> (long) known.rejectedValueCount()),
+                report.map(NodeViews::rejections),
+                keys.isEmpty() ? Optional.empty() : Optional.of(keys));
+    }
+
+    private static List<RejectionView> rejections(NodeReport report) {
+        return report.rejectedValues().stream()
+                .map(one -> new RejectionView(one.setting(), one.key(), one.revision(), one.author(), one.reason()))
+                .toList();
+    }
+
+    /** What is worth knowing, but does not fail {@code status --check}. */
+    List<String> notes(List<String> unprotected) {
+        Map<String, Set<String>> nodes = new LinkedHashMap<>();
+        nodes.put("a release before 0.3.0 cannot report its problems", new TreeSet<>(cluster.outdated()));
+        nodes.put(
+                "believes every member, not only the voters; it needs 0.3.0 and Tls.voters(...)",
+                new TreeSet<>(unprotected));
+        for (PendingRestarts.Key key : restarts.keys()) {
+            String text =
+                    key.key() + " of " + key.namespace() + (key.isCertain() ? " needs" : " may need") + " a restart";
+            nodes.computeIfAbsent(text, any -> new TreeSet<>()).add(key.node());
+        }
+        return nodes.entrySet().stream()
+                .filter(note -> !note.getValue().isEmpty())
+                .map(note -> Diagnosis.names(note.getValue()) + ": " + note.getKey())
+                .toList();
+    }
+}

@@ -1,0 +1,50 @@
+package dev.confab.internal.api;
+
+import dev.confab.history.Comparison;
+import dev.confab.internal.api.message.HistoryMessages.ChangeView;
+import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
+import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
+import dev.confab.internal.state.State;
+import dev.confab.rollout.RolloutStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** What several operations answer. */
+final class Views {
+    private Views() {}
+
+    /**
+     * The values of a comparison that {@link Comparison#isSealed} may be plaintext that the node has decrypted. So the stored text stands for
+     * the old one, and the new one is left empty.
+     */
+    static DifferenceView difference(State state, String namespace, Comparison comparison, boolean isSealed) {
+        List<ChangeView> changes = new ArrayList<>();
+        for (String key : comparison.keys()) {
+            Comparison.Values both = comparison.changed().get(key);
+            Optional<String> before =
+                    Optional.ofNullable(both == null ? comparison.removed().get(key) : both.before());
+            Optional<String> after =
+                    Optional.ofNullable(both == null ? comparison.added().get(key) : both.after());
+            if (comparison.isSealed()) {
+                before = before.map(opened ->
+                        Objects.requireNonNullElse(state.namespace(namespace).value(key), ""));
+                after = after.map(opened -> "");
+            }
+            changes.add(new ChangeView(key, before, after));
+        }
+        return new DifferenceView(
+                namespace, comparison.from(), comparison.to(), isSealed || comparison.isSealed(), changes);
+    }
+
+    /** What a writer has to know of a rollout in one of its namespaces. */
+    static RolloutNotice notice(Call call, RolloutStatus rollout) {
+        return new RolloutNotice(
+                rollout.id(),
+                rollout.namespaces().stream().filter(call::mayRead).toList(),
+                rollout.author(),
+                rollout.progress(),
+                rollout.audience().isForRequests() ? "requests" : "nodes");
+    }
+}

@@ -1,0 +1,56 @@
+package dev.confab.internal.api.message;
+
+import dev.confab.history.AuditChange;
+import dev.confab.internal.json.Json;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What has changed. */
+public interface HistoryMessages {
+
+    record ChangeView(String key, Optional<String> before, Optional<String> after, Optional<Long> version) {
+
+        public ChangeView(String key, Optional<String> before, Optional<String> after) {
+            this(key, before, after, Optional.empty());
+        }
+    }
+
+    record DifferenceView(
+            String namespace,
+            String from,
+            String to,
+            @Json.Flag boolean sealed,
+            List<ChangeView> changes) {}
+
+    record CommitPage(@Json.Flag boolean sealed, List<CommitView> commits, Optional<Long> next) {}
+
+    record CommitView(
+            long revision,
+            Instant time,
+            String author,
+            String node,
+            String reason,
+            Optional<Long> rolledBackBy,
+            List<ChangeView> changes) {}
+
+    record AuditView(List<AuditedCommit> commits, Optional<Long> next) {}
+
+    record AuditedCommit(
+            long revision, Instant time, String author, String node, String reason, List<AuditChange> changes) {}
+
+    record EventPage(String position, @Json.Flag boolean sealed, List<EventView> events) {}
+
+    /** A commit with its changes, or the complete state with its values. */
+    record EventView(
+            String kind,
+            long revision,
+            Instant time,
+            Optional<String> author,
+            Optional<String> reason,
+            Optional<List<ChangeView>> changes,
+            Optional<Map<String, String>> values) {}
+
+    record LabelsView(String namespace, Map<String, Long> labels) {}
+}

@@ -1,0 +1,67 @@
+package dev.confab.internal.api.message;
+
+import dev.confab.internal.json.Json;
+import dev.confab.rollout.PendingRestarts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The nodes and their problems. */
+public interface NodeMessages {
+
+    record HeadView(
+            String cluster,
+            String node,
+            String position,
+            long revision,
+            Optional<String> leader,
+            long valueBytesMax,
+            Optional<Boolean> history) {}
+
+    record AdoptionView(
+            List<String> applied,
+            Map<String, String> rejecting,
+            List<String> pending,
+            List<String> silent,
+            Optional<List<String>> vanished,
+            List<PendingRestarts.Key> restarts) {}
+
+    record StatusView(
+            long revision,
+            Optional<String> leader,
+            long rules,
+            String access,
+            @Json.Name("protected") boolean isProtected,
+            List<String> unprotected,
+            Optional<String> problem,
+            List<String> survives,
+            List<String> fatalLosses,
+            Optional<String> placement,
+            List<NodeView> nodes,
+            List<String> voters,
+            List<String> problems,
+            List<String> problemCodes,
+            List<String> notes) {}
+
+    record NodeView(
+            String node,
+            String role,
+            String state,
+            Optional<Long> revision,
+            Optional<Long> behind,
+            Optional<Long> heardMillisAgo,
+            String address,
+            Optional<String> certificate,
+            Map<String, String> labels,
+            Optional<String> problem,
+            Optional<Long> rejectedValueCount,
+            Optional<List<RejectionView>> rejectedValues,
+            Optional<List<RestartView>> pendingRestarts) {
+
+        public static final String SILENT = "silent";
+    }
+
+    record RejectionView(String setting, String key, long revision, Optional<String> author, String reason) {}
+
+    record RestartView(String namespace, String key, String bean) {}
+}

@@ -1,0 +1,87 @@
+package dev.confab.internal.api.message;
+
+import dev.confab.internal.json.Json;
+import dev.confab.schema.Violation;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The present values and rules. */
+public interface ValueMessages {
+
+    record KeyView(
+            String namespace,
+            String key,
+            String value,
+            long version,
+            long revision,
+            @Json.Flag boolean sealed) {}
+
+    record NamespaceView(String namespace, @Json.Flag boolean sealed, Map<String, String> values) {}
+
+    record NamespacePage(List<ListedNamespace> namespaces, Optional<String> next) {}
+
+    record ListedNamespace(
+            String namespace,
+            long keys,
+            @Json.Flag boolean sealed,
+            Optional<Map<String, String>> values,
+            Optional<Map<String, String>> rules) {
+
+        public Contents contents() {
+            return new Contents(sealed, values.orElse(Map.of()), rules.orElse(Map.of()));
+        }
+    }
+
+    /** The stored values and rules of a namespace. */
+    record Contents(boolean isSealed, Map<String, String> values, Map<String, String> rules) {
+
+        public static final Contents NONE = new Contents(false, Map.of(), Map.of());
+    }
+
+    record LayersView(String namespace, List<String> layers, List<String> sealedLayers, Map<String, String> values) {}
+
+    record OriginsView(String namespace, List<String> layers, List<String> sealedLayers, Map<String, KeyOrigin> keys) {}
+
+    record KeyOrigin(Optional<String> from, Optional<String> usedSpelling, List<LayerValue> layers) {
+
+        public boolean uses(LayerValue value) {
+            return from.equals(Optional.of(value.layer()));
+        }
+    }
+
+    record LayerValue(String layer, String value, long revision) {}
+
+    record SchemaView(String namespace, Map<String, String> rules, List<ViolationView> breaches) {}
+
+    record ViolationView(String namespace, String key, String rule, String expected, String found) {
+
+        public static List<ViolationView> of(List<Violation> all) {
+            return all.stream()
+                    .map(one -> new ViolationView(one.namespace(), one.key(), one.rule(), one.expected(), one.came()))
+                    .toList();
+        }
+
+        public Violation toViolation() {
+            return new Violation(namespace, key, rule, expected, found);
+        }
+    }
+
+    record PendingList(List<PendingView> pending) {}
+
+    /** A temporary value, which has a key, or a scheduled change, which has changes. */
+    record PendingView(
+            String id,
+            Instant due,
+            long revision,
+            String author,
+            String node,
+            String reason,
+            List<String> namespaces,
+            Optional<String> namespace,
+            Optional<String> key,
+            Optional<String> restores,
+            @Json.Flag boolean sealed,
+            Optional<List<String>> changes) {}
+}

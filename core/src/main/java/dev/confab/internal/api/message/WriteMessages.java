@@ -1,0 +1,77 @@
+package dev.confab.internal.api.message;
+
+import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
+import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
+import dev.confab.internal.api.message.ValueMessages.ViolationView;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Writes and their outcomes. */
+public interface WriteMessages {
+
+    record TransactionBody(
+            List<ConditionBody> conditions,
+            List<ChangeBody> changes,
+            @Json.Flag boolean onlyIfChanged,
+            Optional<String> effectiveAt) {}
+
+    record ChangeBody(
+            String namespace,
+            String key,
+            Optional<String> value,
+            Optional<String> expiresAfter,
+            @Json.Flag boolean remove) {}
+
+    record ConditionBody(
+            String namespace, Optional<String> key, Optional<Long> version, Optional<String> unchangedSince) {}
+
+    record ImportBody(@Json.Required Map<String, String> values) {}
+
+    record PatchBody(Map<String, NamespacePatch> namespaces) {}
+
+    /** Null removes a value or rule. */
+    record NamespacePatch(
+            @Json.WithNulls Optional<Map<String, @Nullable String>> values,
+            @Json.WithNulls Optional<Map<String, @Nullable String>> rules) {
+
+        public Map<String, @Nullable String> newValues() {
+            return values.orElseGet(TreeMap::new);
+        }
+
+        public Map<String, @Nullable String> newRules() {
+            return rules.orElseGet(TreeMap::new);
+        }
+    }
+
+    record RulesBody(@Json.Required @Json.WithNulls Map<String, @Nullable String> rules) {}
+
+    record RollbackBody(String to, Optional<List<String>> keys, boolean withRules) {}
+
+    record WriteView(
+            String outcome,
+            long revision,
+            String position,
+            List<Long> setBy,
+            List<RolloutNotice> abortedRollouts,
+            List<RolloutNotice> openRollouts,
+            Optional<List<ViolationView>> breaches) {}
+
+    /** The refusal and the denial are problems. */
+    record DryRunView(
+            boolean accepted,
+            long revision,
+            String position,
+            List<DifferenceView> differences,
+            Optional<JsonObject> refusal,
+            Optional<JsonObject> denial,
+            @Json.Flag boolean mayBeDenied,
+            Optional<List<String>> plan,
+            List<RolloutNotice> abortedRollouts,
+            List<RolloutNotice> openRollouts,
+            Optional<List<ViolationView>> breaches) {}
+}
