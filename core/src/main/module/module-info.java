@@ -53,4 +53,5 @@ module dev.confab {
     exports dev.confab.watch;
 
     opens dev.confab.spring to spring.beans, spring.boot, spring.context, spring.core;
+    opens dev.confab.internal.options to spring.beans, spring.boot, spring.core;
 }

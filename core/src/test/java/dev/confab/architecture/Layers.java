@@ -35,7 +35,7 @@ public final class Layers {
 
     /**
      * The packages under {@code dev.confab.internal}, from bottom to top: each may name those of the lines above its own, and the API
-     * except {@code dev.confab} itself, through which only {@code api} writes. A package that is not listed counts as part of its parent.
+     * except {@code dev.confab} itself, through which only {@code api} writes and {@code options} builds a node. A package that is not listed counts as part of its parent.
      */
     private static final List<Set<String>> INTERNAL = List.of(
             Set.of("access", "text"),
@@ -51,7 +51,7 @@ public final class Layers {
             Set.of("voters"),
             Set.of("health", "permissions", "rollout", "usage"),
             Set.of("node"),
-            Set.of("api", "statuspage"));
+            Set.of("api", "options", "statuspage"));
 
     /** Programs that use Confab, and the internals that they may name: benchmarks measure some, the command line is a client of the API's operations, and seals for them. */
     private static final Map<String, Set<String>> PROGRAMS = Map.of(
@@ -178,7 +178,7 @@ public final class Layers {
         if (!named.startsWith(INTERNAL_PREFIX)) {
             return !named.equals("dev.confab")
                     || !from.startsWith(INTERNAL_PREFIX)
-                    || area(from).equals("api");
+                    || Set.of("api", "options").contains(area(from));
         }
         Optional<String> program = program(from);
         if (program.isPresent()) {

@@ -5,16 +5,19 @@ import static dev.confab.testing.GeneratedTable.plain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.format.FormatLimits;
-import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.options.Option;
+import dev.confab.internal.options.OptionTable;
 import dev.confab.model.Limit;
 import dev.confab.testing.GeneratedTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -30,14 +33,45 @@ final class ReferenceTest {
     private static final long MIB = KIB * KIB;
 
     @Test
-    void shouldListTheOptionsOfSpringsMetadata() throws IOException {
+    void shouldMakeThePageOfOptionsAndSpringsMetadataFromTheTable() throws IOException {
+        List<Map<String, Object>> properties = new ArrayList<>();
+        for (Option option : OptionTable.ALL) {
+            properties.add(property(
+                    OptionTable.PREFIX + option.name(), option.type(), option.description(), option.byDefault()));
+        }
+        properties.add(property(
+                "management.health.confab.enabled",
+                "java.lang.Boolean",
+                "Whether the health of the application includes that of its Confab node.",
+                "true"));
         GeneratedTable table = new GeneratedTable("Property", "Default", "Meaning");
-        for (JsonObject option : JsonObject.parse(Files.readString(METADATA)).objects("properties")) {
-            String byDefault = Objects.toString(option.members().get("defaultValue"), "");
-            table.addRow(code(option.text("name")), code(byDefault), plain(option.text("description")));
+        properties.forEach(one -> table.addRow(
+                code("" + one.get("name")),
+                code("" + one.getOrDefault("defaultValue", "")),
+                plain("" + one.get("description"))));
+        String metadata = Json.indented(Json.object()
+                .with(
+                        "groups",
+                        List.of(Json.object("name", "confab", "description", "The Confab node of the application.")))
+                .with("properties", properties)
+                .with("hints", List.of()));
+        if (Boolean.getBoolean("confab.docs.write")) {
+            Files.writeString(METADATA, metadata);
         }
 
         table.assertCurrent(REFERENCE.resolve("options.md"), "options");
+        assertThat(METADATA).as("rewrite it with -Dconfab.docs.write=true").hasContent(metadata);
+    }
+
+    private static Map<String, Object> property(String name, String type, String description, String byDefault) {
+        Object value = byDefault.isEmpty()
+                ? null
+                : switch (type) {
+                    case "java.lang.Boolean" -> Boolean.valueOf(byDefault);
+                    case "java.lang.Integer" -> Integer.valueOf(byDefault);
+                    default -> byDefault;
+                };
+        return Json.object("name", name, "type", type, "description", description, "defaultValue", value);
     }
 
     @Test

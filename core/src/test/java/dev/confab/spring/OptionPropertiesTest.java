@@ -8,6 +8,7 @@ import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.format.ConfigFile;
 import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.options.OptionTable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
@@ -98,8 +99,8 @@ final class OptionPropertiesTest {
         return ConfigFile.read(METADATA).entrySet().stream()
                 .filter(entry -> entry.getKey().matches("properties\\[\\d+]\\.name"))
                 .map(Map.Entry::getValue)
-                .filter(name -> name.startsWith(OptionProperties.PREFIX))
-                .map(name -> name.substring(OptionProperties.PREFIX.length()))
+                .filter(name -> name.startsWith(OptionTable.PREFIX))
+                .map(name -> name.substring(OptionTable.PREFIX.length()))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -124,7 +125,7 @@ final class OptionPropertiesTest {
 
         @Override
         public @Nullable ConfigurationProperty getConfigurationProperty(ConfigurationPropertyName name) {
-            String option = name.toString().substring(OptionProperties.PREFIX.length());
+            String option = name.toString().substring(OptionTable.PREFIX.length());
             read.add(option.replaceAll("\\[.*|\\.bytes$", ""));
             return set.contains(option) ? new ConfigurationProperty(name, "missing", null) : null;
         }

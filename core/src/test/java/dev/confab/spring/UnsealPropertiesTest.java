@@ -63,7 +63,7 @@ final class UnsealPropertiesTest {
                 Map.of("confab.unseal[0].prefix", "a"),
                 "confab.unseal[0] is not usable: prefix and keys must be set, but keys");
         assertRefused(Map.of("confab.unseal.keys", OLD.privatePem()), "but prefix is not");
-        assertRefused(Map.of("confab.unseal", OLD.privatePem()), "must have a prefix and keys");
+        assertRefused(Map.of("confab.unseal", OLD.privatePem()), "must have the parts prefix, keys");
         assertRefused(Map.of("confab.unseal[1].keys", OLD.privatePem()), "without a gap");
         assertRefused(Map.of("confab.unseal.prefix", "a", "confab.unseal.keys", "missing.key"), "missing.key");
         assertRefused(Map.of("confab.unseal.prefix", "a", "confab.unseal.keys", OLD.publicPem()), "PUBLIC KEY");

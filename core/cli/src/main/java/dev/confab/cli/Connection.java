@@ -7,6 +7,7 @@ import dev.confab.Status;
 import dev.confab.gossip.DnsDiscovery;
 import dev.confab.gossip.transport.ClusterSecret;
 import dev.confab.gossip.transport.Tls;
+import dev.confab.internal.options.OptionGroups;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -55,11 +56,11 @@ record Connection(ConfabOptions options, String place, Duration timeout) {
         return LABEL_VALUE.equals(node.labels().get(LABEL));
     }
 
-    /** Returns the library's reason why a command's node is not ready, in the words of the command line. */
+    /** Returns the library's reason why a command's node is not ready. */
     static String cause(RuntimeException notReady) {
-        return Failure.withOptionNames(TRUE_OF_EVERY_COMMAND
+        return TRUE_OF_EVERY_COMMAND
                 .matcher(String.valueOf(notReady.getMessage()))
-                .replaceAll(""));
+                .replaceAll("");
     }
 
     /** Returns the options by which a node of any name reaches the cluster and is let in. Throws as {@link #of}. */
@@ -82,7 +83,7 @@ record Connection(ConfabOptions options, String place, Duration timeout) {
     }
 
     /** Sets the secret and TLS. Returns whether the node may listen beyond loopback. */
-    static boolean protect(ConfabOptions.Builder options, ConnectionSettings settings) {
+    private static boolean protect(ConfabOptions.Builder options, ConnectionSettings settings) {
         settings.find("secret-file").ifPresent(file -> options.secret(ClusterSecret.fromFile(Path.of(file))));
         Optional<Tls> tls = tls(settings);
         if (tls.isPresent()) {
@@ -98,31 +99,12 @@ record Connection(ConfabOptions options, String place, Duration timeout) {
 
     /** Returns the certificate and the voters' names, if there is a certificate. Throws as {@link #of}. */
     static Optional<Tls> tls(ConnectionSettings settings) {
-        List<String> voters = settings.voters();
-        Optional<Tls> tls = certificate(settings);
-        if (voters.isEmpty()) {
-            return tls;
-        }
-        if (tls.isEmpty()) {
+        if (!settings.voters().isEmpty()
+                && settings.firstGiven("tls.certificate", "tls.key-store").isEmpty()) {
             throw new IllegalArgumentException(
                     "--tls-voters needs TLS: give --tls-certificate, --tls-key and --tls-authority");
         }
-        return Optional.of(tls.get().voters(voters.toArray(String[]::new)));
-    }
-
-    private static Optional<Tls> certificate(ConnectionSettings settings) {
-        if (settings.find("tls.certificate").isPresent()) {
-            return Optional.of(Tls.pem(
-                    Path.of(settings.require("tls.certificate")),
-                    Path.of(settings.require("tls.key")),
-                    Path.of(settings.require("tls.authority"))));
-        }
-        return settings.find("tls.key-store")
-                .map(store -> Tls.pkcs12(
-                        Path.of(store),
-                        settings.require("tls.key-store-password").toCharArray(),
-                        Path.of(settings.require("tls.trust-store")),
-                        settings.require("tls.trust-store-password").toCharArray()));
+        return OptionGroups.tls(new CommandOptions(settings));
     }
 
     /** Unique, as several commands may run at a time; the history tells it beside the author. */

@@ -7,9 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,20 +56,45 @@ record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, 
 
     /** For a setting that an empty shell variable must not turn off. */
     Optional<String> findEvenIfBlank(String name) {
+        return findSaid(name).or(() -> inEnvironment(name)).or(() -> inFile(name));
+    }
 
-        return findSaid(name)
-                .or(() -> Optional.ofNullable(environment.get(variable(name))))
-                .or(() -> Optional.ofNullable(file.get(PREFIX + name)))
-                .or(() -> list(PREFIX + name + "["));
+    /** A name without what Spring Boot ignores in it, so that all its spellings are equal. */
+    static String folded(String name) {
+        return name.replaceAll("[-_.\\[\\]]", "").toLowerCase(Locale.ROOT);
+    }
+
+    private Optional<String> inEnvironment(String name) {
+        return Optional.ofNullable(environment.get(variable(name)))
+                .or(() -> inAnySpelling(environment, "CONFAB_", name));
+    }
+
+    private Optional<String> inFile(String name) {
+        return Optional.ofNullable(file.get(PREFIX + name))
+                .or(() -> list(PREFIX + name + "["))
+                .or(() -> inAnySpelling(file, PREFIX, name));
+    }
+
+    private static Optional<String> inAnySpelling(Map<String, String> source, String prefix, String name) {
+        Map<String, String> own = new HashMap<>();
+        source.forEach((key, value) -> {
+            if (key.startsWith(prefix)) {
+                own.put(folded(key.substring(prefix.length())), value);
+            }
+        });
+        return Optional.ofNullable(own.get(folded(name)))
+                .or(() -> IntStream.iterate(0, i -> i + 1)
+                        .mapToObj(i -> own.get(folded(name) + i))
+                        .takeWhile(Objects::nonNull)
+                        .reduce((first, next) -> first + "," + next));
     }
 
     /** Returns those of the names that the first source with any of them has: the command line, the environment, or the file. */
     List<String> firstGiven(String... names) {
         return Stream.<Predicate<String>>of(
                         said::containsKey,
-                        name -> environment.containsKey(variable(name)),
-                        name -> file.containsKey(PREFIX + name)
-                                || list(PREFIX + name + "[").isPresent())
+                        name -> inEnvironment(name).isPresent(),
+                        name -> inFile(name).isPresent())
                 .map(source -> Stream.of(names).filter(source).toList())
                 .filter(given -> !given.isEmpty())
                 .findFirst()

@@ -5,21 +5,17 @@ import dev.confab.access.Right;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.ValueMessages.ViolationView;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.OptionMessage;
 import dev.confab.internal.text.Passwords;
+import dev.confab.internal.text.ReleasedText;
 import dev.confab.model.InvalidValueException;
 import dev.confab.schema.Violation;
 import java.nio.file.InvalidPathException;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** What a command says of an exception, and the exit code that goes with it. */
 final class Failure {
-
-    private static final String UNREADABLE = "decrypted to check the rule";
-
-    /** What the violations of sealed values expect that have an explanation in place of the value. */
-    private static final Set<String> EXPLAINED = Set.of(UNREADABLE, "plaintext or a whole sealed text");
 
     /** A private key as PEM, its Base64 line alone, or PEM in Base64, as Kubernetes prints it. */
     private static final Pattern PRIVATE_KEY = Pattern.compile(
@@ -55,9 +51,9 @@ final class Failure {
             case RULES_UPGRADE_REQUIRED ->
                 "the cluster decides by the rules of an older release: run upgrade-rules once every node has this one";
             case DENIED -> "denied: " + denial(problem);
-            case SEALED -> withCommands(problem.detail());
-            case INVALID_VALUE -> invalid(problem, Failure::withCommands);
-            default -> problem.detail();
+
+            case INVALID_VALUE -> invalid(problem, UnaryOperator.identity());
+            default -> failure instanceof OptionMessage.Carrier options ? options.withFlags() : problem.detail();
         };
     }
 
@@ -66,13 +62,14 @@ final class Failure {
         return problem.type() == Problem.Type.SEALED
                 || (problem.type() == Problem.Type.INVALID_VALUE
                         && problem.details(Problem.Invalid.class).violations().stream()
-                                .anyMatch(violation -> violation.expected().equals(UNREADABLE)));
+                                .anyMatch(violation -> ReleasedText.NEEDS_DECRYPTION.is(violation.expected())));
     }
 
     /** The violation as text output shows it: the schema itself hides fewer secrets. */
     static Violation shown(Violation violation) {
-        if (hasExplanation(violation)) {
-            return withCommands(violation);
+        if (ReleasedText.NEEDS_DECRYPTION.is(violation.expected())
+                || ReleasedText.DAMAGED_SEALED_TEXT.is(violation.expected())) {
+            return violation;
         }
         String came = violation.came();
         boolean isWord = came.equals("missing") || came.equals("(hidden)");
@@ -98,36 +95,6 @@ final class Failure {
     /** Returns the text without tokens and private keys, for an error that quotes an argument which the user may have mixed up. */
     static String masked(String text) {
         return PRIVATE_KEY.matcher(TokenSource.masked(text)).replaceAll("<private key>");
-    }
-
-    /** For what the library says about the command's own node. */
-    static String withOptionNames(String problem) {
-        return problem.replace("Tls.voters(...)", "--tls-voters").replace("voters(...)", "--tls-voters");
-    }
-
-    private static boolean hasExplanation(Violation violation) {
-        return EXPLAINED.contains(violation.expected());
-    }
-
-    /** Rewords the violation if it has an explanation. Any other has a user's value, which stays. */
-    static Violation withCommands(Violation violation) {
-        return hasExplanation(violation)
-                ? new Violation(
-                        violation.namespace(),
-                        violation.key(),
-                        violation.rule(),
-                        violation.expected(),
-                        withCommands(violation.came()))
-                : violation;
-    }
-
-    /** For the library's explanation of why a value cannot be decrypted; never for a text with a user's value. */
-    static String withCommands(String message) {
-        return message.replaceAll(
-                        "(start the|use a|reseal on a) node with unseal\\(\\.{3}\\) and that key",
-                        "give it with --key-file")
-                .replaceAll("this node (?=lacks|has )", "this command ")
-                .replace("unchecked with force()", "unchecked with confab schema set --force");
     }
 
     /** The rights of a token file are no grants. */

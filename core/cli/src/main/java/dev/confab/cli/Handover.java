@@ -114,7 +114,7 @@ final class Handover {
             step.get(untilNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
             reasons.remove(node);
         } catch (ExecutionException e) {
-            reasons.put(node, Failure.withOptionNames(Failure.message(e.getCause() == null ? e : e.getCause())));
+            reasons.put(node, Failure.message(e.getCause() == null ? e : e.getCause()));
         } catch (TimeoutException e) {
             reasons.putIfAbsent(node, "node " + node + " did not answer in time");
         }

@@ -1,7 +1,7 @@
 package dev.confab.cli;
 
-import dev.confab.internal.api.ApiProperties;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.options.ApiProperties;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

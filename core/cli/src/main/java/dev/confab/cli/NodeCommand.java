@@ -84,11 +84,11 @@ final class NodeCommand extends ProgramCommand {
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "info"); // before the first logger
         NodeSettings settings =
                 new NodeSettings(program().settings().with(said()).with(httpApi.said()), labels);
-        settings.ignored().forEach(key -> program().warn("confab node does not use " + key + " of the options file"));
+        settings.ignored().forEach(key -> program().warn("confab node does not use " + key));
         // The JVM would end with 143, which supervisors take for a failure.
         try (Termination termination =
                         new Termination(CLOSE_MAX, () -> Runtime.getRuntime().halt(ExitCode.DONE));
-                Confab confab = settings.start()) {
+                Confab confab = Confab.start(settings.options())) {
             serve(confab, settings);
         } catch (InterruptedException e) {
             return ExitCode.DONE; // asked to stop, and closed

@@ -59,7 +59,7 @@ final class SealingResealCommand extends AdminCommand {
     private Report report(ResealResult result) {
         result.warning().ifPresent(program()::warn);
         String left = Stream.concat(result.skipped().stream(), result.pending().stream())
-                .map(value -> "left: " + Escapes.line(Failure.withCommands(value.toString())) + "\n")
+                .map(value -> "left: " + Escapes.line(value.toString()) + "\n")
                 .collect(Collectors.joining());
         String needed = result.oldKeysNeeded().isEmpty()
                 ? ""
@@ -85,7 +85,7 @@ final class SealingResealCommand extends AdminCommand {
                         "namespace", value.namespace(),
                         "key", value.key(),
                         "keyId", value.keyId(),
-                        "note", value.note().isEmpty() ? null : Failure.withCommands(value.note())))
+                        "note", value.note().isEmpty() ? null : value.note()))
                 .toList();
     }
 }

@@ -36,7 +36,7 @@ final class StatusCommand extends ClusterCommand {
                 StatusView.class);
         List<String> seeds = cluster.member().isPresent() ? program().settings().seeds() : List.of();
         StatusReport report = new StatusReport(status, SilentSeeds.of(seeds, status.nodes()));
-        int exitCode = isChecking && !report.problems().isEmpty() ? ExitCode.REFUSED : ExitCode.DONE;
+        int exitCode = isChecking && !status.problems().isEmpty() ? ExitCode.REFUSED : ExitCode.DONE;
         return new Report(
                 status.leader().isPresent() ? exitCode : ExitCode.NO_QUORUM, report.text(), "", report.json());
     }

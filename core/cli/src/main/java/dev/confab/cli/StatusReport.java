@@ -9,7 +9,6 @@ import dev.confab.internal.text.Passwords;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The answer of the status operation, for people. Immutable. */
@@ -17,20 +16,12 @@ record StatusReport(StatusView status, List<String> silentSeeds) {
     /** How many problems, and how many notes, are printed as text. */
     static final int LINES_MAX = 30;
 
-    /** The node's own problem is in the words of the command line. */
-    List<String> problems() {
-        Optional<String> own = status.problem();
-        return status.problems().stream()
-                .map(problem -> own.equals(Optional.of(problem)) ? Failure.withOptionNames(problem) : problem)
-                .toList();
-    }
-
     String text() {
         AccessMode mode = AccessMode.valueOf(status.access().toUpperCase(Locale.ROOT));
         return "revision " + status.revision() + ", led by "
                 + status.leader().orElse("nobody") + "\n"
                 + (mode == AccessMode.OFF ? "" : GrantTexts.line(mode))
-                + lines("", status.placement().stream().toList()) + lines("problem: ", problems())
+                + lines("", status.placement().stream().toList()) + lines("problem: ", status.problems())
                 + lines("note: ", status.notes()) + "\n" + table();
     }
 

@@ -9,7 +9,7 @@ import dev.confab.testing.TestSealKey;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The library's advice is reworded, a user's text never. {@link SealingCommandsTest} has the messages that need a cluster. */
+/** Advice says what to type, and a user's text stays as it is. {@link SealingCommandsTest} has the messages that need a cluster. */
 final class FailureTest {
 
     @Test
@@ -18,9 +18,7 @@ final class FailureTest {
 
         for (Keyring keyring : List.of(
                 Keyring.EMPTY, Keyring.EMPTY.with("ns", TestSealKey.generate().key()))) {
-            assertThat(Failure.text(keyring.failure("ns", "a", sealed)))
-                    .contains("this command has", "; give it with --key-file")
-                    .doesNotContain("node", "unseal(");
+            assertThat(Failure.text(keyring.failure("ns", "a", sealed))).contains("a command with --key-file");
         }
     }
 

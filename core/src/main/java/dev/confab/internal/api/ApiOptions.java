@@ -4,6 +4,8 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.http.HttpApi;
 import dev.confab.internal.access.ApiAccess;
 import dev.confab.internal.local.LocalAddresses;
+import dev.confab.internal.text.OptionMessage;
+import dev.confab.internal.text.OptionMessage.Name;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -20,13 +22,21 @@ public record ApiOptions(
     /** Throws an {@link IllegalArgumentException} if nobody could get in, or tokens would cross a network in the clear. May look up a host. */
     public void check(boolean hasIssuers) {
         if (tokens.isEmpty() && !hasIssuers) {
-            throw new IllegalArgumentException(
-                    "httpApi(...) would let nobody in, since there is no default token; give it HttpApi.token(...), or the node tokens(...)");
+            throw OptionMessage.illegalArgument(
+                    Name.API,
+                    " would let nobody in, since there is no default token; give it ",
+                    Name.API_TOKEN,
+                    ", or the node ",
+                    Name.TOKENS);
         }
         if (tls == null && !isInsecure && !LocalAddresses.resolve(address).isLoopbackAddress()) {
-            throw new IllegalArgumentException(
-                    "httpApi(...) on " + address
-                            + " is beyond loopback, so it needs HttpApi.tls(...); or HttpApi.insecure() if a proxy in front of it has TLS");
+            throw OptionMessage.illegalArgument(
+                    Name.API,
+                    " on " + address + " is beyond loopback, so it needs ",
+                    Name.API_TLS,
+                    "; or ",
+                    Name.API_INSECURE,
+                    " if a proxy in front of it has TLS");
         }
     }
 }

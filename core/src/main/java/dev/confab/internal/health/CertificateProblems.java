@@ -88,10 +88,11 @@ final class CertificateProblems {
             return Optional.empty();
         }
         int left = voters.size() - unheard.size();
-        return Optional.of("this node hears only " + left + " of the " + voters.size() + " voters"
-                + (left > voters.size() / 2 ? "" : ", which is no quorum") + ": "
-                + unheard.stream().map(names::objection).collect(Collectors.joining("; "))
-                + "; correct voters(...), or move the votes to nodes with such a certificate before you set it");
+        return Optional.of(
+                "this node hears only " + left + " of the " + voters.size() + " voters"
+                        + (left > voters.size() / 2 ? "" : ", which is no quorum") + ": "
+                        + unheard.stream().map(names::objection).collect(Collectors.joining("; "))
+                        + "; correct voters(...) (--tls-voters), or move the votes to nodes with such a certificate before you set it");
     }
 
     private Optional<String> noVoter(boolean isReady) {
@@ -111,7 +112,7 @@ final class CertificateProblems {
                 .toList();
         return Optional.of("no connected node has a voter's certificate, one of "
                 + transport.voters().names() + "; they have " + some(seen)
-                + "; correct voters(...), or start the voters");
+                + "; correct voters(...) (--tls-voters), or start the voters");
     }
 
     private Optional<String> otherNames() {
@@ -122,7 +123,7 @@ final class CertificateProblems {
                 .toList();
         return others.isEmpty()
                 ? Optional.empty()
-                : Optional.of("voters(...) must be the same on all nodes, is "
+                : Optional.of("voters(...) (--tls-voters) must be the same on all nodes, is "
                         + transport.voters().names() + " here, but " + some(others));
     }
 

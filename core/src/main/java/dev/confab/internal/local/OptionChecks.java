@@ -3,6 +3,8 @@ package dev.confab.internal.local;
 import dev.confab.gossip.transport.Tls;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.transport.TlsAccess;
+import dev.confab.internal.text.OptionMessage;
+import dev.confab.internal.text.OptionMessage.Name;
 import java.nio.file.Path;
 
 /** Refuses options that are valid one by one but do not fit together. */
@@ -28,17 +30,29 @@ public final class OptionChecks {
 
     private static void requireFoundingByDiscovery(NodeOptions options, boolean isSingle) {
         if (!options.seeds().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "founders(...) and seeds(...) are two ways to found a cluster, and both are set;"
+            throw OptionMessage.illegalArgument(
+                    Name.FOUNDERS,
+                    " and ",
+                    Name.SEEDS,
+                    " are two ways to found a cluster, and both are set;"
                             + " leave out the seeds: a node with founders also joins a cluster that its discovery finds");
         }
         if (isSingle) {
-            throw new IllegalArgumentException(
-                    "founders(...) and single() exclude each other; for one replica use founders(1) without single()");
+            throw OptionMessage.illegalArgument(
+                    Name.FOUNDERS,
+                    " and ",
+                    Name.SINGLE,
+                    " exclude each other; for one replica use ",
+                    Name.ONE_FOUNDER,
+                    " without ",
+                    Name.SINGLE);
         }
         if (options.discovery() == null) {
-            throw new IllegalArgumentException(
-                    "founders(...) needs discovery(...) to find the other nodes, such as the name and port of a headless service");
+            throw OptionMessage.illegalArgument(
+                    Name.FOUNDERS,
+                    " needs ",
+                    Name.DISCOVERY,
+                    " to find the other nodes, such as the name and port of a headless service");
         }
     }
 
@@ -46,8 +60,11 @@ public final class OptionChecks {
         Path data = options.dataDirectory();
         Path backups = options.backups();
         if (data == null) {
-            throw new IllegalArgumentException(
-                    "founders(...) needs dataDirectory(...), because this node may have to vote; an emptyDir is enough."
+            throw OptionMessage.illegalArgument(
+                    Name.FOUNDERS,
+                    " needs ",
+                    Name.DATA_DIRECTORY,
+                    ", because this node may have to vote; an emptyDir is enough."
                             + " On a node that only follows, leave out founders");
         }
         if (backups != null
@@ -67,8 +84,12 @@ public final class OptionChecks {
                 && isAlone
                 && !isSingle
                 && !LocalAddresses.resolve(listen).isLoopbackAddress()) {
-            throw new IllegalArgumentException("a node that listens on " + listen
-                    + " needs seeds(...), the nodes to begin with; say single() if it is to be a cluster of its own");
+            throw OptionMessage.illegalArgument(
+                    "a node that listens on " + listen + " needs ",
+                    Name.SEEDS,
+                    ", the nodes to begin with; say ",
+                    Name.SINGLE,
+                    " if it is to be a cluster of its own");
         }
     }
 
@@ -77,8 +98,10 @@ public final class OptionChecks {
         boolean isVoter =
                 reached != null && options.seeds().stream().anyMatch(seed -> seed.means(options.node(), reached));
         if (isVoter && options.seeds().size() > 1 && options.dataDirectory() == null) {
-            throw new IllegalArgumentException("node " + options.node() + " is one of the seeds " + options.seeds()
-                    + ", so it votes and must remember what it agreed to; give it a dataDirectory(...)");
+            throw OptionMessage.illegalArgument(
+                    "node " + options.node() + " is one of the seeds " + options.seeds()
+                            + ", so it votes and must remember what it agreed to; give it a ",
+                    Name.DATA_DIRECTORY);
         }
     }
 
@@ -86,8 +109,13 @@ public final class OptionChecks {
         Tls tls = options.protection().tls();
         if (!options.tokenIssuers().isEmpty()
                 && (tls == null || !TlsAccess.TLS.get().voters(tls).isSet())) {
-            throw new IllegalArgumentException(
-                    "tokens(...) needs tls(...) with voters(...), the names of the voters' certificates; without them any member could pose as the leader and collect tokens");
+            throw OptionMessage.illegalArgument(
+                    Name.TOKENS,
+                    " needs ",
+                    Name.TLS,
+                    " with ",
+                    Name.TLS_VOTERS,
+                    ", the names of the voters' certificates; without them any member could pose as the leader and collect tokens");
         }
     }
 }

@@ -5,6 +5,8 @@ import dev.confab.gossip.DnsDiscovery;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.DnsDiscoveryAccess;
+import dev.confab.internal.text.OptionMessage;
+import dev.confab.internal.text.OptionMessage.Name;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -38,11 +40,10 @@ public final class PodDefaults {
 
     /** Returns the host name, which is the pod's name and outlasts a restart of the container. */
     public static PeerId name() {
-        return name(
-                LocalAddresses.hostName()
-                        .orElseThrow(
-                                () -> new IllegalArgumentException(
-                                        "with founders the node is named after its host, but the host name is unknown; set node(...)")));
+        return name(LocalAddresses.hostName()
+                .orElseThrow(() -> OptionMessage.illegalArgument(
+                        "with founders the node is named after its host, but the host name is unknown; set ",
+                        Name.NODE)));
     }
 
     /** A name that is too long loses its domain; the first label has at most 63 characters. */
@@ -72,9 +73,9 @@ public final class PodDefaults {
 
     private static String ownIp(Discovery discovery) {
         return LocalAddresses.inDiscovery(answerOf(discovery))
-                .orElseThrow(
-                        () -> new IllegalArgumentException(
-                                "with founders the node advertises this machine's IP address, but it has only loopback; set listen(...)"));
+                .orElseThrow(() -> OptionMessage.illegalArgument(
+                        "with founders the node advertises this machine's IP address, but it has only loopback; set ",
+                        Name.LISTEN));
     }
 
     /** An application's own discovery is not asked: it may block for any time, and was promised a thread of its own. */

@@ -14,6 +14,7 @@ import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.PeerRejections;
 import dev.confab.internal.local.Readiness;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.ReleasedText;
 import dev.confab.internal.voters.PeerProgress;
 import dev.confab.internal.voters.VoterLifecycle;
 import dev.confab.internal.watch.ListenerRegistry;
@@ -104,7 +105,7 @@ final class GossipEvents implements GossipListener {
 
     @Override
     public void onRefused(Address by, String reason) {
-        if (!isReplaceable || !reason.contains(PeerIdentity.TWO_CLUSTERS)) {
+        if (!isReplaceable || !ReleasedText.TWO_CLUSTERS.isIn(reason)) {
             peerRejections.heard(reason);
             return;
         }

@@ -57,7 +57,8 @@ final class HealthSurvey {
                 .askSilent()
                 .thenComposeAsync(done -> inspection.askSilent(), loop)
                 .thenComposeAsync(done -> inspection.askOutdated(), loop)
-                .thenComposeAsync(done -> VoterSurvey.ask(context.transport(), inspection.nodesToAskForVoters()), loop)
+                .thenComposeAsync(
+                        done -> VoterSurvey.whoVotes(context.transport(), inspection.nodesToAskForVoters()), loop)
                 .thenApplyAsync(inspection::report, loop);
     }
 

@@ -159,7 +159,7 @@ final class RecoverySurvey {
         if (node.nodeHealth().isUnprotected()
                 && node.nodeHealth().connectedPeers().all().stream().anyMatch(Hello::wantsSignatures)) {
             throw new IllegalStateException(
-                    "the living nodes believe only voters' certificates, so a recovery needs such a certificate and Tls.voters(...)");
+                    "the living nodes believe only voters' certificates, so a recovery needs such a certificate and Tls.voters(...) (--tls-voters)");
         }
     }
 }

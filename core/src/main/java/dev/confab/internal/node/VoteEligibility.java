@@ -61,7 +61,8 @@ final class VoteEligibility {
     /** The call back proves that an invitation would arrive, and its connection tells the leader which disk that node has. */
     private CompletableFuture<String> objectionTo(Hello candidate) {
         if (!context.transport().voters().believes(candidate)) {
-            return answer(context.transport().voters().objection(candidate) + "; correct voters(...) there first");
+            return answer(context.transport().voters().objection(candidate)
+                    + "; correct voters(...) (--tls-voters) there first");
         }
         MemberView row = context.gossip().members().get(candidate.node());
         if (row == null || row.member().state().isGone()) {

@@ -1,8 +1,13 @@
 package dev.confab.internal.permissions;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.confab.access.Denial;
 import dev.confab.access.Right;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.gossip.transport.Hello;
+import dev.confab.internal.gossip.transport.VoterNames;
 import dev.confab.internal.gossip.wire.UnknownMessageException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
@@ -10,11 +15,14 @@ import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterLifecycle;
+import dev.confab.internal.voters.VoterSurvey;
 import dev.confab.internal.write.BearerToken;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /** Asks the leader what only it knows about permissions, and answers on the leader. Any member may ask. Thread-safe. */
 final class LeaderQuestions {
@@ -29,12 +37,15 @@ final class LeaderQuestions {
 
     private final NodeContext context;
     private final VoterLifecycle voting;
-    private final OptionsSurvey optionsSurvey;
+    private final VoterSurvey optionsSurvey;
+    private final String ownOptions;
 
-    LeaderQuestions(NodeContext context, VoterLifecycle voting, OptionsSurvey optionsSurvey) {
+    LeaderQuestions(NodeContext context, VoterLifecycle voting, String tokenOptions) {
         this.context = context;
         this.voting = voting;
-        this.optionsSurvey = optionsSurvey;
+        VoterNames names = context.transport().voters();
+        this.ownOptions = "voters " + (names.isSet() ? names.names() : "not named") + " and " + tokenOptions;
+        this.optionsSurvey = VoterSurvey.answering(context, "access.options", ownOptions.getBytes(UTF_8));
         context.callers().serve(SUBJECT, this::answer);
     }
 
@@ -48,7 +59,7 @@ final class LeaderQuestions {
                 .thenApply(reader -> reader.readList(reader.remaining(), () -> readDenial(reader)));
     }
 
-    /** See {@link OptionsSurvey#objection}. */
+    /** Why the voters cannot enforce grants. If they tell callers apart by different options, each election changes who may write. */
     CompletableFuture<List<String>> objectionsToEnforcing() {
         return ask(OBJECTIONS, BearerToken.NONE).thenApply(LeaderQuestions::readTexts);
     }
@@ -72,12 +83,27 @@ final class LeaderQuestions {
             case DENIALS -> CompletableFuture.completedFuture(encodeDenials(own.denials()));
             case OBJECTIONS ->
                 optionsSurvey
-                        .objection(own.voters().voting().stream()
-                                .map(VoterId::node)
-                                .toList())
-                        .thenApply(objection -> encodeTexts(objection.stream().toList()));
+                        .ask(
+                                own.voters().voting().stream()
+                                        .map(VoterId::node)
+                                        .toList(),
+                                answer -> "has " + new String(answer, UTF_8),
+                                failure -> "did not answer ("
+                                        + Failures.unwrap(failure).getMessage() + ")")
+                        .thenApply(answers -> encodeTexts(objections(answers)));
             default -> throw new UnknownMessageException("questions about permissions of kind " + question);
         };
+    }
+
+    private List<String> objections(Map<PeerId, String> answers) {
+        if (context.transport().voters().isSet() && answers.values().stream().allMatch(("has " + ownOptions)::equals)) {
+            return List.of();
+        }
+        return List.of("every voter must be up, with the same Tls.voters(...) and the same tokens(...), but "
+                + answers.entrySet().stream()
+                        .map(answer -> answer.getKey() + " " + answer.getValue())
+                        .sorted()
+                        .collect(Collectors.joining("; ")));
     }
 
     private static byte[] encodeTexts(List<String> texts) {

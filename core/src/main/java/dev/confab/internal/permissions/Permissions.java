@@ -41,8 +41,7 @@ public final class Permissions {
         this.voting = voting;
         this.writer = writer;
         this.verifier = verifier;
-        this.leader = new LeaderQuestions(
-                context, voting, new OptionsSurvey(context.gossip(), context.transport(), verifier.description()));
+        this.leader = new LeaderQuestions(context, voting, verifier.description());
     }
 
     /** The grants as this node has them. */
@@ -137,7 +136,7 @@ public final class Permissions {
                             + (voting.isVoting()
                                     ? ", and while it leads it denies voters' certificates and tokens"
                                     : "")
-                            + "; start it with Tls.voters(...)");
+                            + "; start it with Tls.voters(...) (--tls-voters)");
         } else if (voting.isVoting() && context.options().tokenIssuers().isEmpty() && hasGrantsForTokens()) {
             return Optional.of(
                     "users or groups have grants, but this voter accepts no tokens, so they cannot write while it leads;"

@@ -7,6 +7,7 @@ import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.rollout.Admission;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.text.ReleasedText;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
@@ -29,9 +30,6 @@ final class RolloutJudge {
 
     /** So many restarts without a goodbye during a step are a crash loop that is too fast for the failure detector. */
     private static final int CRASHES_MAX = 2;
-
-    /** By rules 3 nodes are chosen only for a requested step. So the leader pauses with this note and resumes, which requests it again. */
-    private static final String REPLACING = "the leader replaces holders";
 
     private final RolloutKeys keys;
     private final Fleet fleet;
@@ -182,7 +180,7 @@ final class RolloutJudge {
         if (mayAdmit && StepPlanner.isStorable(admission)) {
             return Optional.of(new Command.AdmitNodes(rollout.id(), rollout.revision(), admission));
         } else if (!mayAdmit && isRunning(rollout)) {
-            return control(RolloutAction.PAUSE, REPLACING);
+            return control(RolloutAction.PAUSE, ReleasedText.REPLACING_HOLDERS.text());
         }
         return planner.hasWithdrawals()
                 ? control(RolloutAction.ABORT, "a voter is gone, and the quorum depends on a node with the candidates")
@@ -270,7 +268,7 @@ final class RolloutJudge {
     /** Also while the leader has paused it only to replace holders. */
     static boolean isRunning(RolloutRecord rollout) {
         return rollout.progress().phase() == RolloutPhase.RUNNING
-                || rollout.progress().note().equals(REPLACING);
+                || ReleasedText.REPLACING_HOLDERS.is(rollout.progress().note());
     }
 
     private boolean isObserved() {

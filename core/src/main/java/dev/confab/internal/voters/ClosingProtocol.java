@@ -104,7 +104,7 @@ final class ClosingProtocol implements FinalLeave.Host {
     }
 
     private static Answer ofFailure(Throwable failure) {
-        return RulesSurvey.isOlderRelease(failure) ? Answer.OLDER_RELEASE : Answer.NOT_LEADER;
+        return VoterSurvey.isOlderRelease(failure) ? Answer.OLDER_RELEASE : Answer.NOT_LEADER;
     }
 
     private Answer answer(VoterId closing, boolean isUrgent) {

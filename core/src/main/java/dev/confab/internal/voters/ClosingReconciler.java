@@ -7,6 +7,7 @@ import dev.confab.internal.raft.VoterChange;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.ReleasedText;
 import dev.confab.internal.voters.ClosingPolicy.Step;
 import dev.confab.internal.voters.VoterPolicy.Peer;
 import dev.confab.internal.voters.VoterPolicy.Situation;
@@ -31,12 +32,6 @@ import org.jspecify.annotations.Nullable;
  * reached a new leader yet. Confined to the node loop.
  */
 final class ClosingReconciler {
-
-    /** The objection of a closing node to an invitation. Part of the protocol. */
-    static final String CLOSING = "it is closing";
-
-    /** The start of another objection. Part of the protocol. */
-    static final String NO_DIRECTORY = "it has no data directory";
 
     /** How many nodes are asked at a time whether they have a data directory. */
     static final int SURVEY_MAX = 64;
@@ -204,7 +199,7 @@ final class ClosingReconciler {
     }
 
     private boolean onAnswer(VoterId id, Voters voters, String objection) {
-        boolean isClosing = objection.equals(CLOSING);
+        boolean isClosing = ReleasedText.CLOSING.is(objection);
         if (isClosing && !isClosing(id)) {
             note(id, false, false);
         }
@@ -213,7 +208,7 @@ final class ClosingReconciler {
         } else if (voters.isMember(id)) {
             silent.add(id);
             declined.add(id);
-        } else if (isClosing || objection.startsWith(NO_DIRECTORY)) {
+        } else if (isClosing || ReleasedText.NO_DIRECTORY.isIn(objection)) {
             unable.add(id);
         } else {
             declined.add(id);

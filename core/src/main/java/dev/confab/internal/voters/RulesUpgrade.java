@@ -4,6 +4,7 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.gossip.transport.TransportException;
+import dev.confab.internal.gossip.wire.SupportedRules;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.raft.Answer;
@@ -20,7 +21,9 @@ import dev.confab.internal.write.Requester;
 import dev.confab.model.NoQuorumException;
 import dev.confab.model.RequestId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -32,6 +35,7 @@ import java.util.concurrent.Executor;
 public final class RulesUpgrade {
 
     private static final String SUBJECT = "rules.upgrade";
+    private static final int NO_ANSWER = 0;
 
     /** A change of the voters may be under way, and the leader waits for its end. */
     private static final Duration ANSWER_MAX = VoterReconciler.STEP_MAX.multipliedBy(2);
@@ -40,7 +44,7 @@ public final class RulesUpgrade {
     private final VoterLifecycle voterLifecycle;
     private final VoterProtocol voterProtocol;
     private final Random random;
-    private final RulesSurvey rulesSurvey;
+    private final VoterSurvey rulesSurvey;
 
     public RulesUpgrade(
             NodeContext context, VoterLifecycle voterLifecycle, VoterProtocol voterProtocol, Random random) {
@@ -48,7 +52,10 @@ public final class RulesUpgrade {
         this.voterLifecycle = voterLifecycle;
         this.voterProtocol = voterProtocol;
         this.random = random;
-        this.rulesSurvey = new RulesSurvey(context.gossip(), context.transport());
+        this.rulesSurvey = VoterSurvey.answering(
+                context,
+                "rules.confirm",
+                Rules.NEWEST.write(WireWriter.create()).toBytes());
         Executor loop = context.threads().loop();
         AdminCheck adminCheck = new AdminCheck(context, random);
         context.callers().serve(SUBJECT, (from, token, payload) -> {
@@ -108,7 +115,7 @@ public final class RulesUpgrade {
             return failure;
         }
         return switch (cause.kind()) {
-            case NO_HANDLER -> RulesSurvey.missing(Rules.NEWEST.version(), List.of(leader), List.of());
+            case NO_HANDLER -> missing(Rules.NEWEST.version(), List.of(leader), List.of());
             case REMOTE -> new IllegalStateException(cause.getMessage(), cause);
             case NOT_SENT, REFUSED ->
                 new NoQuorumException(
@@ -130,7 +137,11 @@ public final class RulesUpgrade {
             List<PeerId> voters =
                     own.voters().voting().stream().map(VoterId::node).toList();
             return rulesSurvey
-                    .requireSupport(version, voters)
+                    .ask(
+                            voters,
+                            answer -> SupportedRules.read(WireReader.of(answer)).version(),
+                            failure -> VoterSurvey.isOlderRelease(failure) ? Rules.FIRST : NO_ANSWER)
+                    .thenAccept(newest -> requireSupport(version, newest))
                     .thenComposeAsync(
                             all -> own.term() == term ? propose(own, version, cause) : leaderChanged(),
                             context.threads().loop());
@@ -156,5 +167,27 @@ public final class RulesUpgrade {
             throw new IllegalStateException(
                     "the ledger answered " + answers.get(0).decision() + "; ask again");
         }
+    }
+
+    private static void requireSupport(int version, Map<PeerId, Integer> newest) {
+        List<PeerId> old = new ArrayList<>();
+        List<PeerId> silent = new ArrayList<>();
+        newest.forEach((voter, found) -> {
+            if (found < version) {
+                (found == NO_ANSWER ? silent : old).add(voter);
+            }
+        });
+        if (!old.isEmpty() || !silent.isEmpty()) {
+            throw missing(version, old, silent);
+        }
+    }
+
+    private static IllegalStateException missing(int version, List<PeerId> old, List<PeerId> silent) {
+        String release = Rules.NEWEST.version() == version ? Rules.NEWEST.release() : "of the node that asked";
+        return new IllegalStateException("the cluster's rules stay as they are: version " + version
+                + " needs every voter to be up and to run release " + release + " or later"
+                + (old.isEmpty() ? "" : "; older are " + old)
+                + (silent.isEmpty() ? "" : "; no answer came from " + silent)
+                + ". Upgrade or start them, or take their votes, then call upgradeRules() again");
     }
 }

@@ -16,6 +16,7 @@ import dev.confab.internal.raft.Voters;
 import dev.confab.internal.state.ClusterSettings;
 import dev.confab.internal.state.Continuations;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.ReleasedText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +105,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
     }
 
     private CompletableFuture<List<String>> askWhoVotes() {
-        return VoterSurvey.ask(
+        return VoterSurvey.whoVotes(
                 context.transport(),
                 context.gossip().voterCandidates().stream().map(Member::address).toList());
     }
@@ -241,7 +242,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         }
         DataDirectory directory = context.directory();
         if (directory == null) {
-            return Optional.of("it has no data directory, so it could not remember what it agreed to");
+            return Optional.of(ReleasedText.NO_DIRECTORY.text() + ", so it could not remember what it agreed to");
         }
         Ledger present = ledger();
         if (present != null) {

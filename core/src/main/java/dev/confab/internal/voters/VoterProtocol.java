@@ -23,6 +23,7 @@ import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
+import dev.confab.internal.text.ReleasedText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -309,7 +310,7 @@ public final class VoterProtocol implements Steppable {
         long epoch = reader.readVarLong();
         Voters voters = VotersCodec.decode(reader.readRaw(reader.remaining()));
         String objection = closing.isClosing()
-                ? ClosingReconciler.CLOSING
+                ? ReleasedText.CLOSING.text()
                 : voterLifecycle.invite(epoch, voters).or(this::objectionToDisk).orElse("");
         return CompletableFuture.completedFuture(objection.getBytes(StandardCharsets.UTF_8));
     }
@@ -349,7 +350,7 @@ public final class VoterProtocol implements Steppable {
         @Override
         public CompletableFuture<Boolean> mayHaveDirectory(VoterId id, Duration atMost) {
             return hasDirectory(id, atMost)
-                    .exceptionallyCompose(failure -> RulesSurvey.isOlderRelease(failure)
+                    .exceptionallyCompose(failure -> VoterSurvey.isOlderRelease(failure)
                             ? CompletableFuture.completedFuture(true)
                             : CompletableFuture.failedFuture(failure));
         }

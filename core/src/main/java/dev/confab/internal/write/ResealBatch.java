@@ -74,7 +74,7 @@ public record ResealBatch(Command.Update command, int taken) {
             return Optional.of(
                     encryption.keyring().has(namespace, SealedText.keyIdOf(stored))
                             ? Envelope.DAMAGED
-                            : "this node lacks that key; reseal on a node with unseal(...) and that key");
+                            : "this node lacks that key; reseal on a node with unseal(...) and that key, or by a command with --key-file");
         }
         long bytesMax = Envelope.plaintextBytesMax(state.settings().limits().max(Limit.VALUE_BYTES));
         return plaintext.getBytes(UTF_8).length > bytesMax

@@ -5,6 +5,7 @@ import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.schema.ValueChecks;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.seal.SealedText;
+import dev.confab.internal.text.ReleasedText;
 import dev.confab.model.VersionedValue;
 import dev.confab.schema.KeyRule;
 import dev.confab.schema.Rule;
@@ -160,13 +161,14 @@ final class SealedChecks {
     private void addUnreadable(String key, Rule rule, String keyId) {
         String came = encryption.keyring().has(namespace, keyId)
                 ? "damaged, or sealed for another place; write it again"
-                : "sealed to the key " + keyId + ", which this node lacks; use a node with unseal(...) and that key";
+                : "sealed to the key " + keyId
+                        + ", which this node lacks; use a node with unseal(...) and that key, or a command with --key-file";
         Violation violation = new Violation(
                 namespace,
                 key,
                 rule.target(),
-                "decrypted to check the rule",
-                came + ". A new rule can be set unchecked with force()");
+                ReleasedText.NEEDS_DECRYPTION.text(),
+                came + ". A new rule can be set unchecked with force(), or confab schema set --force");
         if (unreadable.add(violation)) {
             found.add(violation);
         }

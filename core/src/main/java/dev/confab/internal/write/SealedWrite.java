@@ -10,6 +10,7 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.NewValues;
 import dev.confab.internal.state.seal.Seal;
+import dev.confab.internal.text.ReleasedText;
 import dev.confab.model.Condition;
 import dev.confab.schema.KeyRule;
 import dev.confab.schema.Rule;
@@ -94,7 +95,7 @@ final class SealedWrite {
                     namespace,
                     key,
                     key,
-                    "plaintext or a whole sealed text",
+                    ReleasedText.DAMAGED_SEALED_TEXT.text(),
                     "one that only begins like a sealed text: it is cut, of another format, or has quotes or blanks"
                             + " around it; write the plaintext alone, or exactly what `confab seal` gives"));
         }

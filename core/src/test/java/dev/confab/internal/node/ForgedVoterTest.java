@@ -157,9 +157,10 @@ final class ForgedVoterTest {
         member.onRequest("seats.voters", (from, payload) -> CompletableFuture.completedFuture(INVENTED_VOTERS));
         List<Address> asked = List.of(member.advertised());
 
-        assertThat(VoterSurvey.ask(peers.start(member("trusting")), asked).join())
+        assertThat(VoterSurvey.whoVotes(peers.start(member("trusting")), asked).join())
                 .containsExactly("member");
-        assertThat(VoterSurvey.ask(peers.start(honest("voter", VOTER)), asked).join())
+        assertThat(VoterSurvey.whoVotes(peers.start(honest("voter", VOTER)), asked)
+                        .join())
                 .isEmpty();
     }
 

@@ -8,6 +8,7 @@ import dev.confab.internal.raft.FakeLedger;
 import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.raft.VoterChange;
 import dev.confab.internal.raft.Voters;
+import dev.confab.internal.text.ReleasedText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -40,7 +41,7 @@ final class ClosingReconcilerTest {
     @Test
     void shouldNotHandOverToAClosingVoterWhoseNoticeHasNotArrived() {
         votingWith("b");
-        nodes.objections.put("b", ClosingReconciler.CLOSING);
+        nodes.objections.put("b", ReleasedText.CLOSING.text());
 
         closes("a");
         step();
@@ -90,7 +91,7 @@ final class ClosingReconcilerTest {
     void shouldFindASuccessorAmongManyFollowersAndDeadNodesInAFewSteps() {
         for (int i = 0; i < 4 * ClosingReconciler.SURVEY_MAX; i++) {
             sees("follower-" + i);
-            nodes.objections.put("follower-" + i, i % 2 == 0 ? ClosingReconciler.NO_DIRECTORY : FakeNodes.SILENT);
+            nodes.objections.put("follower-" + i, i % 2 == 0 ? ReleasedText.NO_DIRECTORY.text() : FakeNodes.SILENT);
         }
         sees("z");
 
@@ -130,7 +131,7 @@ final class ClosingReconcilerTest {
     void shouldStopAtOnceIfTheOthersCloseOrHaveNoDirectory() {
         sees("b");
         sees("c");
-        nodes.objections.put("b", ClosingReconciler.CLOSING);
+        nodes.objections.put("b", ReleasedText.CLOSING.text());
         nodes.objections.put("c", "it has no data directory, so it could not remember what it agreed to");
 
         assertThat(mayStopAfterSteps()).isTrue();
@@ -152,7 +153,7 @@ final class ClosingReconcilerTest {
         sees("b");
         sees("c");
         holders.addAll(List.of(PeerId.of("b"), PeerId.of("c")));
-        nodes.objections.put("b", ClosingReconciler.CLOSING);
+        nodes.objections.put("b", ReleasedText.CLOSING.text());
 
         mayStopAfterSteps();
 

@@ -3,6 +3,7 @@ package dev.confab.internal.voters;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
+import dev.confab.internal.text.ReleasedText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,7 +32,7 @@ final class FakeNodes implements ClosingReconciler.Nodes {
         String objection = objections.getOrDefault(id.node().name(), "");
         return objection.equals(SILENT)
                 ? CompletableFuture.failedFuture(new IllegalStateException(SILENT))
-                : CompletableFuture.completedFuture(!objection.startsWith(ClosingReconciler.NO_DIRECTORY));
+                : CompletableFuture.completedFuture(!objection.startsWith(ReleasedText.NO_DIRECTORY.text()));
     }
 
     @Override

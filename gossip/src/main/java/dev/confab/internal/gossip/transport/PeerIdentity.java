@@ -1,5 +1,6 @@
 package dev.confab.internal.gossip.transport;
 
+import dev.confab.internal.text.ReleasedText;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -15,9 +16,6 @@ public record PeerIdentity(long nonce, @Nullable UUID clusterId) {
 
     /** The identity of a node that never was anywhere. */
     public static final PeerIdentity NONE = new PeerIdentity(0, null);
-
-    /** How every release begins its {@link #objection}, which reaches the other node only as text. */
-    public static final String TWO_CLUSTERS = "two clusters are named ";
 
     private static final String IS_OF = " is of ";
 
@@ -38,8 +36,9 @@ public record PeerIdentity(long nonce, @Nullable UUID clusterId) {
         if (clusterId == null || theirs == null || Objects.equals(clusterId, theirs)) {
             return Optional.empty();
         }
-        return Optional.of(TWO_CLUSTERS + cluster + ": the id must be " + clusterId + ", node " + peer.node()
-                + " at " + peer.advertised() + IS_OF + theirs
-                + "; correct the seeds, rename one cluster, or empty that node's data directory so that it joins");
+        return Optional.of(
+                ReleasedText.TWO_CLUSTERS.text() + cluster + ": the id must be " + clusterId + ", node " + peer.node()
+                        + " at " + peer.advertised() + IS_OF + theirs
+                        + "; correct the seeds, rename one cluster, or empty that node's data directory so that it joins");
     }
 }

@@ -1,6 +1,8 @@
 package dev.confab.internal.gossip.transport;
 
 import dev.confab.gossip.wire.Address;
+import dev.confab.internal.text.OptionMessage;
+import dev.confab.internal.text.OptionMessage.Name;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -26,13 +28,20 @@ final class PortBinder {
         Address listen = options.listen();
         InetAddress ip = resolve(listen);
         if (!ip.isLoopbackAddress() && options.tls().isEmpty() && !options.isInsecure()) {
-            throw new IllegalStateException("node " + options.node() + " listens on " + listen
-                    + ", which others can reach, without TLS; configure tls(...), or insecure() if everybody who can"
-                    + " reach that port may read and change everything");
+            throw OptionMessage.illegalState(
+                    "node " + options.node() + " listens on " + listen
+                            + ", which others can reach, without TLS; configure ",
+                    Name.TLS,
+                    ", or ",
+                    Name.INSECURE,
+                    " if everybody who can" + " reach that port may read and change everything");
         }
         if (ip.isAnyLocalAddress() && options.advertise().isEmpty()) {
-            throw new IllegalStateException("node " + options.node() + " listens on " + listen
-                    + ", which is no address others can dial; say with advertise(...) where they reach it");
+            throw OptionMessage.illegalState(
+                    "node " + options.node() + " listens on " + listen
+                            + ", which is no address others can dial; say with ",
+                    Name.ADVERTISE,
+                    " where they reach it");
         }
         return new InetSocketAddress(ip, listen.port());
     }

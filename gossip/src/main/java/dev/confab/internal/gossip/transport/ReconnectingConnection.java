@@ -3,6 +3,7 @@ package dev.confab.internal.gossip.transport;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.transport.TransportException.Kind;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.ReleasedText;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
@@ -186,7 +187,7 @@ final class ReconnectingConnection {
     private void onRefused(TransportException failure) {
         refusal = failure;
         refusedAtNanos = System.nanoTime();
-        if (lastReason.contains(PeerIdentity.TWO_CLUSTERS)) { // the remedy depends on this node's options
+        if (ReleasedText.TWO_CLUSTERS.isIn(lastReason)) { // the remedy depends on this node's options
             LOG.warn(
                     "[{}] {}; status().problem() says what to do",
                     connectionContext.node(),

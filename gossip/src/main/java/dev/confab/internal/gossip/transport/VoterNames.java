@@ -107,7 +107,8 @@ public record VoterNames(SortedSet<String> names, boolean isFollower) {
     public Optional<String> objectionToOwn(String certificate) {
         return allows(certificate)
                 ? Optional.empty()
-                : Optional.of("this node " + mustHave(certificate) + "; give it one, or correct voters(...)");
+                : Optional.of(
+                        "this node " + mustHave(certificate) + "; give it one, or correct voters(...) (--tls-voters)");
     }
 
     private String mustHave(String certificate) {

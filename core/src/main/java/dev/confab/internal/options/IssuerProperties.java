@@ -1,8 +1,7 @@
-package dev.confab.spring;
+package dev.confab.internal.options;
 
 import dev.confab.access.TokenIssuer;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -14,11 +13,6 @@ record IssuerProperties(
         @Nullable String groupsClaim,
         @Nullable String name,
         @Nullable String authority) {
-
-    /** What Spring Boot makes of {@code confab.tokens: []}. */
-    static final IssuerProperties NONE = new IssuerProperties(null, null, null, null, null, null);
-
-    static final List<String> NAMES = List.of("issuer", "audience", "keys", "groups-claim", "name", "authority");
 
     /** A scheme of one letter is a drive of Windows. */
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z]{2,}:.*");

@@ -1,4 +1,4 @@
-package dev.confab.internal.api;
+package dev.confab.internal.options;
 
 import dev.confab.access.Right;
 import dev.confab.http.HttpApi;

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.options;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,11 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param keys each a PEM file, or the PEM text itself
  */
 record UnsealProperties(@Nullable String prefix, @Nullable List<String> keys) {
-
-    /** What Spring Boot makes of {@code confab.unseal: []}. */
-    static final UnsealProperties NONE = new UnsealProperties(null, null);
-
-    static final List<String> NAMES = List.of("prefix", "keys");
 
     void addTo(ConfabOptions.Builder options) {
         if (prefix == null || keys == null || keys.isEmpty()) {

@@ -1,0 +1,188 @@
+package dev.confab.internal.options;
+
+import dev.confab.ConfabOptions.Builder;
+import dev.confab.Durability;
+import dev.confab.gossip.DnsDiscovery;
+import dev.confab.gossip.transport.ClusterSecret;
+import dev.confab.model.Limit;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** All properties {@code confab.*}. The front ends read them by this table, and a test makes Spring's metadata and the reference page from it. */
+public final class OptionTable {
+
+    public static final String PREFIX = "confab.";
+
+    private static final String TEXTS = "java.util.List<java.lang.String>";
+
+    public static final List<Option> ALL = List.of(
+            Option.of("namespace", String.class)
+                    .forApplications()
+                    .is(
+                            "Namespace of the application, such as prod/acme/orders; it is read over prod/acme, prod and global. Without one no node starts."),
+            Option.of("cluster=confab", String.class, Builder::cluster)
+                    .is("Name of the cluster. Nodes of clusters with other names are turned away."),
+            Option.of("node", String.class, Builder::node)
+                    .is(
+                            "Name of this node, unique in the cluster and the same after each restart. By default that of its seed, or the application's name with the host's; with founders, the host name."),
+            Option.of("listen", String.class, Builder::listen)
+                    .is(
+                            "Where this node listens, host:port. By default its address in the seeds, else port 7600; without seeds a free port on loopback; with founders, all interfaces and the discovery's port."),
+            Option.of("advertise", String.class, Builder::advertise)
+                    .is(
+                            "Where others reach this node, host:port, if that is not where it listens. By default with founders, the pod's IP address."),
+            Option.of("seeds", TEXTS)
+                    .readBy(OptionGroups::setSeeds)
+                    .is(
+                            "The nodes to begin with, host:port or name=host:port, the same list on all nodes. They are the first voters: 3 or 5, each with a data directory. Without seeds the node is a cluster of one."),
+            Option.of("discovery", String.class, (to, name) -> to.discovery(DnsDiscovery.of(name)))
+                    .is(
+                            "host:port of a DNS name with an address for each node, such as a headless service. Finds the cluster when all seeds are gone."),
+            Option.of("founders", Integer.class, Builder::founders)
+                    .is(
+                            "How many discovered nodes found the cluster, in place of seeds: 1 to 7, at most the number of replicas. For the pods of a Kubernetes Deployment; needs discovery and data-directory."),
+            Option.flag("single", Builder::single)
+                    .is(
+                            "Whether a node that listens beyond loopback without seeds is meant to be a cluster of its own."),
+            Option.of("data-directory", String.class, (to, path) -> to.dataDirectory(Path.of(path)))
+                    .is(
+                            "Where this node keeps its Raft log and a copy of the configuration. No other node may use it. Without one nothing outlives the process."),
+            Option.of("backups", String.class, (to, path) -> to.backups(Path.of(path)))
+                    .is(
+                            "A directory that all voters share and that outlives them. The leader writes a backup there after changes, and a cluster that is founded begins with the newest one."),
+            Option.of("bundle", String.class, OptionGroups::setBundle)
+                    .forApplications()
+                    .is(
+                            "Configuration that the application ships for a start without the others: a file, or classpath: and the name of a resource."),
+            Option.of("durability=fsync", Durability.class, Builder::durability)
+                    .is("What an acknowledged write survives; the same on all voters."),
+            Option.of("tls.certificate", String.class)
+                    .readBy((from, to) -> OptionGroups.tls(from).ifPresent(to::tls))
+                    .is("PEM file with the certificate of this node."),
+            Option.of("tls.key", String.class).is("PEM file with the private key of this node, without a password."),
+            Option.of("tls.authority", String.class)
+                    .is("PEM file with the certificates of the authority of this cluster."),
+            Option.of("tls.key-store", String.class)
+                    .is("PKCS#12 store with the key and the certificate of this node, in place of PEM files."),
+            Option.of("tls.key-store-password", String.class).is("Password of the key store."),
+            Option.of("tls.trust-store", String.class)
+                    .is("PKCS#12 store with the certificates of the authority of this cluster."),
+            Option.of("tls.trust-store-password", String.class).is("Password of the trust store."),
+            Option.of("tls.voters", TEXTS)
+                    .is(
+                            "Names of the certificates that may vote, the same on all nodes: a certificate's URI, else its first DNS name, else its common name. Only they are believed about what the cluster has agreed."),
+            Option.groups("tokens", IssuerProperties.class, (issuer, to) -> to.tokens(issuer.toIssuer()))
+                    .is(
+                            "Several identity providers, each with issuer, audience, keys and, but for one, a name. The same on all voters. Needs confab.tls.voters and com.nimbusds:nimbus-jose-jwt."),
+            Option.of("tokens.issuer", String.class)
+                    .is(
+                            "The claim iss of the one identity provider whose tokens the voters accept. Needs confab.tls.voters and com.nimbusds:nimbus-jose-jwt."),
+            Option.of("tokens.audience", String.class).is("What the claim aud of a token must be or contain."),
+            Option.of("tokens.keys", String.class)
+                    .is("The https:// address of the provider's JSON Web Key Set (jwks_uri), or a file with it."),
+            Option.of("tokens.groups-claim=groups", String.class)
+                    .is("The claim with the groups. Dots lead into objects, as in realm_access.roles."),
+            Option.of("tokens.name", String.class)
+                    .is(
+                            "Makes the principals user@<name>:<subject> and group@<name>:<group>, instead of user:<subject> and group:<group>."),
+            Option.of("tokens.authority", String.class)
+                    .is(
+                            "PEM file with the certificate authorities to trust when the keys are fetched, instead of the JVM's."),
+            Option.groups("unseal", UnsealProperties.class, UnsealProperties::addTo)
+                    .forApplications()
+                    .is(
+                            "Several sealed prefixes whose values this node decrypts, each with prefix and keys. Needs org.bouncycastle:bcprov-jdk18on."),
+            Option.of("unseal.prefix", String.class)
+                    .forApplications()
+                    .is(
+                            "The one sealed prefix whose values this node decrypts, such as prod/acme. Needs org.bouncycastle:bcprov-jdk18on."),
+            Option.of("unseal.keys", TEXTS)
+                    .forApplications()
+                    .is(
+                            "The private keys of that prefix, each a PEM file or the PEM text itself. Give the old and the new one during a rotation. Read at the start."),
+            Option.of("secret-file", String.class, (to, path) -> to.secret(ClusterSecret.fromFile(Path.of(path))))
+                    .is(
+                            "File with the secret of the cluster, which lets nodes probe each other with authenticated datagrams."),
+            Option.flag("insecure", Builder::insecure)
+                    .is(
+                            "Whether the node may listen beyond loopback without TLS: whoever reaches the port can read and write everything."),
+            Option.of("voters", Integer.class, Builder::voters)
+                    .is(
+                            "How many voters there should be: 3, 5 or 7. By default as many as there were seeds, 3 at least."),
+            Option.of("voter-patience=2m", Duration.class, Builder::voterPatience)
+                    .is(
+                            "How long a voter may be unreachable before another node votes in its place. By default with founders, 10s."),
+            Option.of("spread-voters=true", Boolean.class, Builder::spreadVoters)
+                    .is("Whether the leader moves votes to spread them over regions, zones and hosts."),
+            Option.map("labels", String.class, String.class, to -> to::label)
+                    .is("What all other nodes see of this one; region, zone and host say where it runs. At most 8."),
+            Option.flag("ephemeral", Builder::ephemeral)
+                    .is("Whether this node may vanish at any time: it votes only if no other can."),
+            Option.of("http-api.listen", String.class)
+                    .readBy(OptionGroups::setHttpApi)
+                    .is(
+                            "Where this node serves the HTTP API, host:port. Without it there is none. Needs io.netty:netty-codec-http."),
+            Option.of("http-api.certificate", String.class)
+                    .is(
+                            "PEM file with the certificate of the HTTP API and its intermediate certificates. Needed beyond loopback."),
+            Option.of("http-api.key", String.class)
+                    .is("PEM file with the key of that certificate, without a password."),
+            Option.of("http-api.insecure=false", Boolean.class)
+                    .is("Whether the HTTP API may listen beyond loopback without TLS, as behind a proxy that has it."),
+            Option.of("http-api.tokens", TEXTS)
+                    .is(
+                            "Files of bearer tokens, each as NAME=FILE,RIGHT,PREFIX, such as ci=/run/secrets/ci,WRITE,prod/acme. The prefix * is everything."),
+            Option.of("status-page", String.class, Builder::statusPage)
+                    .is(
+                            "Where this node shows its status page, host:port. Other machines get /live, /ready and /metrics alone. Without one there is no page."),
+            Option.flag("status-page-beyond-loopback", Builder::statusPageBeyondLoopback)
+                    .is("Whether other machines see the status page too, without values."),
+            Option.of("write-deadline=5s", Duration.class, Builder::writeDeadline)
+                    .is("How long a write may take."),
+            Option.of("live-within=20s", Duration.class, Builder::liveWithin)
+                    .is("How old a view may be to count as live."),
+            Option.of("live-start-within=3s", Duration.class, Builder::liveStartWithin)
+                    .is("How long a start waits for the cluster to confirm the copy on disk."),
+            Option.of("close-within", Duration.class, Builder::closeWithin)
+                    .is(
+                            "How long closing the node may take, 5s to 10m. Voters that close at the same time hand over one after the other, so give them most of the pod's grace period. 5s by default, 20s with confab.founders."),
+            Option.of("ready-within=1m", Duration.class)
+                    .forApplications()
+                    .is(
+                            "How long a start waits for a configuration to read before the application gives up. By default with founders, without a limit."),
+            Option.of("election-timeout=500ms", Duration.class, Builder::electionTimeout)
+                    .is("How long a voter waits for its leader before it calls an election."),
+            Option.of("history.enabled=true", Boolean.class)
+                    .readBy(OptionGroups::setHistory)
+                    .is("Whether this node remembers earlier revisions."),
+            Option.of("history.commits=1000", Integer.class).is("How many commits are remembered for each namespace."),
+            Option.of("history.age=90d", Duration.class).is("How old a remembered commit may be."),
+            Option.of("history.size=64MB", "org.springframework.util.unit.DataSize")
+                    .is("How large the history may be."),
+            Option.map("limits", Limit.class, Long.class, to -> to::limit)
+                    .is("Limits that a cluster is founded with, such as namespace-keys."),
+            Option.of("in-memory", Boolean.class)
+                    .forApplications()
+                    .is(
+                            "Whether the node has neither port nor disk and is alone; by default in each context of Spring's test framework, and with spring.context.exit=onRefresh. The options of a real node do not count then."),
+            Option.of("initial-values", String.class)
+                    .forApplications()
+                    .is(
+                            "A bundle, or a directory as for confab plan, with the values that a node in memory begins with; may begin with classpath:. A real node ignores it."),
+            Option.of("enabled=true", Boolean.class)
+                    .forApplications()
+                    .is(
+                            "Whether the application has a node. Without one there is no Confab bean, and Live has the values of the other property sources."));
+
+    private OptionTable() {}
+
+    /** Sets the options that the source has; throws an {@link IllegalArgumentException} that names one which is refused. */
+    public static void read(OptionSource source, Builder options, boolean isApplication) {
+        for (Option option : ALL) {
+            if (isApplication || !option.isForApplications()) {
+                option.reader().accept(source, options);
+            }
+        }
+    }
+}
