@@ -350,6 +350,94 @@ paths:
       summary: Steers a rollout. Needs WRITE on all its namespaces.
       parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}]
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+  /v1/sealing/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    put:
+      operationId: seal
+      summary: Seals a prefix for good, or rotates its key. Needs ADMIN.
+      parameters: [{$ref: '#/components/parameters/because'},
+                   {$ref: '#/components/parameters/as'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SealKey'}}}}
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/SealOutcome'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/reseals/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    post:
+      operationId: reseal
+      summary: Encrypts the plaintext under a sealed prefix, and lists the values on old keys.
+      parameters: [{$ref: '#/components/parameters/because'},
+                   {$ref: '#/components/parameters/as'}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Resealed'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/access:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: getAccess
+      summary: The mode, the caller's grants, and those of the namespaces that it administers.
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Access'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: setAccessMode
+      summary: Sets whether grants are enforced. Needs ADMIN on everything.
+      parameters: [{name: mode, in: query, required: true, schema: {$ref: '#/components/schemas/AccessMode'}},
+                   {$ref: '#/components/parameters/because'},
+                   {$ref: '#/components/parameters/as'}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/grants:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: explainGrants
+      summary: What a principal may do in a namespace. Needs ADMIN there, or READ on everything.
+      parameters: [{name: principal, in: query, required: true, schema: {type: string}},
+                   {name: namespace, in: query, required: true, schema: {type: string}}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Permission'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: grant
+      summary: Gives a right in a namespace and all below it. Needs ADMIN there.
+      parameters: [{name: principal, in: query, required: true, schema: {type: string}},
+                   {name: namespace, in: query, required: true, schema: {type: string}},
+                   {name: right, in: query, required: true, schema: {$ref: '#/components/schemas/Right'}},
+                   {$ref: '#/components/parameters/because'},
+                   {$ref: '#/components/parameters/as'}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: revoke
+      summary: Removes a grant, and says what remains. Needs ADMIN there.
+      parameters: [{name: principal, in: query, required: true, schema: {type: string}},
+                   {name: namespace, in: query, required: true, schema: {type: string}},
+                   {$ref: '#/components/parameters/because'},
+                   {$ref: '#/components/parameters/as'}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Revocation'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/denials:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: listDenials
+      summary: What was denied in the namespaces that the caller administers.
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Denials'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/searches:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    post:
+      operationId: search
+      summary: The keys and values that contain a text. Writes nothing.
+      parameters: [{name: after, in: query, schema: {type: string}},
+                   {$ref: '#/components/parameters/pageBytes'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Search'}}}}
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Matches'}}}}
+        default: {$ref: '#/components/responses/Problem'}
 
 components:
   securitySchemes:
@@ -375,6 +463,7 @@ components:
     without: {name: without, in: query, schema: {$ref: '#/components/schemas/Texts'}, description: Lower layers to leave out.}
     last: {name: last, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 20}, description: How many commits at most.}
     upTo: {name: upTo, in: query, schema: {$ref: '#/components/schemas/Revision'}, description: 'The newest revision, such as the next of the previous page.'}
+    pageBytes: {name: pageBytes, in: query, schema: {type: integer, minimum: 0}, description: 'Ends the page after about so many bytes, but never within a namespace or commit.'}
     label: {name: label, in: query, required: true, schema: {type: string}}
     force: {name: force, in: query, schema: {type: boolean}, description: Sets the rules though present values break them.}
     because: {name: because, in: query, schema: {type: string}, description: The reason for the history.}
@@ -410,6 +499,7 @@ components:
       headers:
         WWW-Authenticate: {schema: {const: Bearer}, description: With status 401.}
         Retry-After: {schema: {type: integer}, description: With status 503.}
+        Confab-Api-Level: {schema: {type: integer}, description: '2 since release 0.4.0; missing before.'}
         Allow: {schema: {type: string}, description: With status 405.}
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
 
@@ -420,6 +510,7 @@ components:
     Time: {type: string, format: date-time}
     Moment: {type: [string, integer], description: 'A revision, a time with its offset, or a label.'}
     Right: {enum: [READ, WRITE, SCHEMA, ADMIN]}
+    AccessMode: {type: string, enum: ['OFF', OBSERVING, ENFORCING]}
     Sealed: {const: true, description: 'Present if values here are sealed, and may be ciphertext.'}
     Texts: {type: array, items: {type: string}}
     TextsByName: {type: object, additionalProperties: {type: string}}
@@ -551,8 +642,7 @@ components:
 
     Caller: {type: object, additionalProperties: false, required: [principals, grants], properties: {
       principals: {$ref: '#/components/schemas/Texts', description: 'Who it is, and then its groups.'},
-      grants: {type: array, items: {type: object, additionalProperties: false, required: [principal, namespace, right], properties: {
-        principal: {type: string}, namespace: {type: string}, right: {$ref: '#/components/schemas/Right'}}}}}}
+      grants: {type: array, items: {$ref: '#/components/schemas/Grant'}}}}
     Head: {type: object, additionalProperties: false, required: [cluster, node, position, revision, valueBytesMax], properties: {
       cluster: {type: string}, node: {type: string}, position: {$ref: '#/components/schemas/Position'}, revision: {$ref: '#/components/schemas/Revision'},
       leader: {type: string}, valueBytesMax: {type: integer},
@@ -654,3 +744,69 @@ components:
         pendingRestarts: {type: array, items: {$ref: '#/components/schemas/Restart', unevaluatedProperties: false}}, rejectedValueCount: {type: integer},
         rejectedValues: {type: array, items: {type: object, additionalProperties: false, required: [setting, key, revision, reason], properties: {
           setting: {type: string}, key: {type: string}, revision: {$ref: '#/components/schemas/Revision'}, author: {type: string}, reason: {type: string}}}}}}}}}
+    Grant: {type: object, additionalProperties: false, required: [principal, namespace, right], properties: {
+      principal: {type: string},
+      namespace: {type: string},
+      right: {$ref: '#/components/schemas/Right'}}}
+    Access: {type: object, additionalProperties: false, required: [mode, grants], properties: {
+      mode: {$ref: '#/components/schemas/AccessMode'},
+      grants: {type: array, items: {$ref: '#/components/schemas/Grant'}}}}
+    Permission: {type: object, additionalProperties: false, required: [principal, namespace, mode, voter, grants, groupGrants], properties: {
+      principal: {type: string},
+      namespace: {type: string},
+      mode: {$ref: '#/components/schemas/AccessMode'},
+      right: {$ref: '#/components/schemas/Right'},
+      voter: {type: boolean},
+      grants: {type: array, items: {$ref: '#/components/schemas/Grant'}},
+      groupGrants: {type: array, items: {$ref: '#/components/schemas/Grant'}, description: 'They count if the token names the group.'}}}
+    Revocation: {type: object, additionalProperties: false, required: [write, remaining, pending, rollouts, left], properties: {
+      write: {$ref: '#/components/schemas/Written'},
+      remaining: {type: array, items: {$ref: '#/components/schemas/Grant'}},
+      pending: {type: array, items: {$ref: '#/components/schemas/Pending'}, description: 'These go on.'},
+      rollouts: {$ref: '#/components/schemas/Texts', description: 'So do these.'},
+      left: {$ref: '#/components/schemas/Permission'}}}
+    Denials: {type: object, additionalProperties: false, required: [denials], properties: {
+      denials: {type: array, items: {$ref: '#/components/schemas/Denial'}}}}
+    Denial: {type: object, additionalProperties: false, required: [principal, namespace, right, enforced, count, last, now], properties: {
+      principal: {type: string},
+      namespace: {type: string},
+      right: {$ref: '#/components/schemas/Right'},
+      enforced: {type: boolean},
+      count: {type: integer, format: int64},
+      last: {$ref: '#/components/schemas/Time'},
+      now: {type: string, enum: [GRANTED, GROUP_GRANTED, MISSING, IMPOSSIBLE]}}}
+    SealKey: {type: object, additionalProperties: false, required: [publicKey], properties: {
+      publicKey: {type: string, description: 'The 32 bytes of an X25519 key in Base64.'}}}
+    SealOutcome: {type: object, additionalProperties: false, required: [write, plaintext, onOldKeys, nodesLackingKey, olderNodes, silentNodes], properties: {
+      write: {$ref: '#/components/schemas/Written'},
+      plaintext: {type: integer, format: int64},
+      onOldKeys: {type: integer, format: int64},
+      nodesLackingKey: {$ref: '#/components/schemas/Texts'},
+      olderNodes: {$ref: '#/components/schemas/Texts'},
+      silentNodes: {$ref: '#/components/schemas/Texts'}}}
+    Resealed: {type: object, additionalProperties: false, required: [keyId, rewritten, skipped, pending], properties: {
+      keyId: {type: string},
+      rewritten: {type: array, items: {$ref: '#/components/schemas/ResealedValue'}},
+      skipped: {type: array, items: {$ref: '#/components/schemas/ResealedValue'}},
+      pending: {type: array, items: {$ref: '#/components/schemas/ResealedValue'}},
+      warning: {type: string}}}
+    ResealedValue: {type: object, additionalProperties: false, required: [namespace, key], properties: {
+      namespace: {type: string},
+      key: {type: string},
+      keyId: {type: string, description: 'Missing for plaintext.'},
+      note: {type: string}}}
+    Search: {type: object, additionalProperties: false, required: [text], properties: {
+      text: {type: string, description: 'No pattern. Upper and lower case are alike.'},
+      in: {type: string},
+      onlyKeys: {type: boolean},
+      onlyValues: {type: boolean}}}
+    Matches: {type: object, additionalProperties: false, required: [matches, namespaces, unsearched], properties: {
+      matches: {type: array, items: {$ref: '#/components/schemas/Match'}},
+      namespaces: {type: integer, format: int64, description: 'How many were searched.'},
+      unsearched: {type: integer, format: int64, description: 'How many values are ciphertext.'},
+      next: {type: string, description: 'The after of the next page.'}}}
+    Match: {type: object, additionalProperties: false, required: [namespace, key, value], properties: {
+      namespace: {type: string},
+      key: {type: string},
+      value: {type: string},
+      sealed: {$ref: '#/components/schemas/Sealed'}}}

@@ -57,7 +57,7 @@ final class Resealer {
         this.by = by;
         this.node = context.node();
         this.prefix = prefix;
-        this.encryption = node.writes().encryption();
+        this.encryption = context.encryption();
     }
 
     static CompletableFuture<ResealResult> reseal(WriteContext context, String prefix) {
@@ -120,7 +120,7 @@ final class Resealer {
     private void goOn(Keys keys, int taken) {
         if (taken > 0) {
             conflicts = 0;
-            encryption = node.writes().encryption(); // keeps no more plaintext than that of one batch
+            encryption = context.encryption(); // keeps no more plaintext than that of one batch
         }
         if (taken < keys.keys().size()) {
             work.addFirst(new Keys(
@@ -163,8 +163,7 @@ final class Resealer {
         List<ResealResult.Value> skipped = new ArrayList<>();
         for (Keys left : outdated(state)) {
             for (String key : left.keys()) {
-                String why = ResealBatch.obstacle(
-                                state, left.namespace(), key, node.writes().encryption())
+                String why = ResealBatch.obstacle(state, left.namespace(), key, context.encryption())
                         .orElse("it was changed concurrently; reseal again");
                 skipped.add(value(state, left.namespace(), key, why));
             }

@@ -1,9 +1,8 @@
 package dev.confab.cli;
 
-import dev.confab.Author;
-import dev.confab.Confab;
 import dev.confab.access.AccessMode;
 import dev.confab.access.Grant;
+import dev.confab.internal.api.message.AccessMessages.AccessView;
 import dev.confab.internal.json.Json;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -22,22 +21,28 @@ import picocli.CommandLine.Option;
             AccessModeCommand.Off.class
         },
         footer = {"", "Example:", "  confab access --in prod/acme"})
-final class AccessCommand extends MemberCommand {
+final class AccessCommand extends PermissionCommand {
 
     /** An option, not an argument, so that a mistyped subcommand fails. */
     @Option(names = "--in", paramLabel = "PATH", description = "Only the grants that apply in or below this namespace.")
     private String path = Grant.EVERYTHING;
 
     @Override
-    Report run(Confab confab, Author author) {
-        GrantScope.warnIfUnknown(confab, program(), path);
-        AccessMode mode = confab.access().mode();
-        List<Grant> grants = confab.access().grants().stream()
+    Report run(ClusterClient cluster) {
+        GrantScope.warnIfUnknown(cluster, program(), path);
+        AccessView access = cluster.access();
+        AccessMode mode = access.mode();
+        List<Grant> grants = access.grants().stream()
                 .filter(grant ->
                         GrantScope.covers(path, grant.namespace()) || GrantScope.covers(grant.namespace(), path))
                 .toList();
         return Report.done(
                 GrantTexts.line(mode) + "\n" + GrantTexts.table(grants),
                 Json.object("mode", GrantTexts.name(mode), "grants", grants));
+    }
+
+    @Override
+    boolean isWriting() {
+        return false;
     }
 }

@@ -1,8 +1,6 @@
 package dev.confab.cli;
 
-import dev.confab.Author;
-import dev.confab.Confab;
-import dev.confab.access.Permission;
+import dev.confab.internal.api.message.AccessMessages.PermissionView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.util.List;
@@ -16,7 +14,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "confab access explain [OPTIONS] PRINCIPAL (NAMESPACE | --everything)",
         description = "Shows what a principal may do in a namespace, and by which grants.",
         footer = {"", "Example:", "  confab access explain user:bob prod/acme/orders"})
-final class AccessExplainCommand extends MemberCommand {
+final class AccessExplainCommand extends PermissionCommand {
 
     @Parameters(index = "0", paramLabel = "PRINCIPAL", description = AccessGrantCommand.PRINCIPAL)
     private String principal = "";
@@ -33,30 +31,31 @@ final class AccessExplainCommand extends MemberCommand {
     }
 
     @Override
-    Report run(Confab confab, Author author) {
-        Permission permission = confab.access().explain(principal, scope.of(arguments));
-        GrantScope.warnIfUnknown(confab, program(), permission.namespace());
-        warnIfVotersAreUnknown(program(), principal);
+    Report run(ClusterClient cluster) {
+        PermissionView permission = cluster.permission(principal, scope.of(arguments));
+        GrantScope.warnIfUnknown(cluster, program(), permission.namespace());
+        warnIfVotersAreUnknown(cluster, program(), principal);
         return Report.done(
                 permission
+                        .toPermission()
                         .toString()
                         .lines()
                         .map(line -> Escapes.line(line) + "\n")
                         .collect(Collectors.joining()),
-                Json.object(
-                        "principal", principal,
-                        "namespace", permission.namespace(),
-                        "mode", GrantTexts.name(permission.mode()),
-                        "right", permission.right(),
-                        "voter", permission.isVoter(),
-                        "grants", permission.grants(),
-                        "groupGrants", permission.groupGrants()));
+                Json.copyOf(permission).with("principal", principal).with("mode", GrantTexts.name(permission.mode())));
     }
 
-    static void warnIfVotersAreUnknown(ConfabCommand program, String principal) {
-        if (principal.startsWith("cert:") && program.settings().voters().isEmpty()) {
+    static void warnIfVotersAreUnknown(ClusterClient cluster, ConfabCommand program, String principal) {
+        if (principal.startsWith("cert:")
+                && cluster.member().isPresent()
+                && program.settings().voters().isEmpty()) {
             program.warn("without --tls-voters it is unknown whether " + principal
                     + " is a voter's certificate, which administers everything");
         }
+    }
+
+    @Override
+    boolean isWriting() {
+        return false;
     }
 }

@@ -1,13 +1,10 @@
 package dev.confab.cli;
 
-import dev.confab.Access;
-import dev.confab.Author;
-import dev.confab.Confab;
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
+import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
-import dev.confab.model.Outcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "  confab access grant cert:orders.acme.example prod/acme/orders WRITE",
             "  confab access grant group:platform --everything ADMIN"
         })
-final class AccessGrantCommand extends AdminCommand {
+final class AccessGrantCommand extends PermissionCommand {
 
     static final String PRINCIPAL = "cert:NAME, user:SUBJECT or group:NAME.";
 
@@ -47,13 +44,14 @@ final class AccessGrantCommand extends AdminCommand {
     private WriteOptions writeOptions = new WriteOptions();
 
     @Override
-    Report run(Confab confab, Author author) {
+    Report run(ClusterClient cluster) {
         Right right = right(arguments.get(arguments.size() - 1));
         String namespace = scope.of(arguments.subList(0, arguments.size() - 1));
-        Access access = writeOptions.access(author);
-        List<Grant> covering = access.explain(principal, namespace).grants();
-        Outcome outcome = await(access.grant(principal, namespace, right));
-        GrantScope.warnIfUnknown(confab, program(), namespace);
+        List<Grant> covering = cluster.permission(principal, namespace).grants();
+        WriteView outcome = cluster.send(
+                writeOptions.addTo(ApiRequest.grant("PUT", principal, namespace).with("right", right)),
+                WriteView.class);
+        GrantScope.warnIfUnknown(cluster, program(), namespace);
         Optional<Right> before = Optional.empty();
         for (Grant grant : covering) {
             boolean isReplaced = grant.namespace().equals(namespace);

@@ -1,29 +1,37 @@
 package dev.confab.cli;
 
-import dev.confab.Access;
-import dev.confab.Author;
-import dev.confab.Confab;
 import dev.confab.access.AccessMode;
+import dev.confab.internal.api.message.AccessMessages.DenialView;
+import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.json.Json;
-import dev.confab.model.Outcome;
+import dev.confab.internal.json.Members;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The commands that set what the voters do with a write that no grant allows. */
-abstract class AccessModeCommand extends AdminCommand {
+abstract class AccessModeCommand extends PermissionCommand {
 
     @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
-    abstract Report change(Access access);
+    private final AccessMode mode;
+
+    AccessModeCommand(AccessMode mode) {
+        this.mode = mode;
+    }
+
+    /** Asks the user if that is needed, and returns the JSON of what was shown. */
+    Members confirm(ClusterClient cluster, AccessMode before) {
+        return Json.object();
+    }
 
     @Override
-    final Report run(Confab confab, Author author) {
-        Access access = writeOptions.access(author);
-        AccessMode before = access.mode();
-        Report changed = change(access);
-        AccessMode mode = access.mode();
+    final Report run(ClusterClient cluster) {
+        AccessMode before = cluster.access().mode();
+        Members shown = confirm(cluster, before);
+        ApiRequest write = writeOptions.addTo(ApiRequest.of("PUT", "access").with("mode", mode));
+        Report changed = Report.of(cluster.send(write, WriteView.class)).with("", shown);
         if (before == AccessMode.ENFORCING && mode != before) {
             program().warn("grants were enforced until now; confab access enforce brings that back");
         }
@@ -33,17 +41,15 @@ abstract class AccessModeCommand extends AdminCommand {
 
     @Command(name = "observe", description = "Allows everything, and counts what would be denied.")
     static final class Observe extends AccessModeCommand {
-        @Override
-        Report change(Access access) {
-            return Report.of(await(access.observe()));
+        Observe() {
+            super(AccessMode.OBSERVING);
         }
     }
 
     @Command(name = "off", description = "Allows everything. The grants are kept.")
     static final class Off extends AccessModeCommand {
-        @Override
-        Report change(Access access) {
-            return Report.of(await(access.turnOff()));
+        Off() {
+            super(AccessMode.OFF);
         }
     }
 
@@ -53,30 +59,30 @@ abstract class AccessModeCommand extends AdminCommand {
         @Mixin
         private Approval approval = new Approval();
 
-        @Override
-        Report change(Access access) {
-            List<DenialRow> open = access.mode() == AccessMode.ENFORCING ? List.of() : confirm(access);
-            Outcome outcome = await(access.enforce());
-            return Report.of(outcome).with("", Json.object("denials", DenialRow.json(open)));
+        Enforce() {
+            super(AccessMode.ENFORCING);
         }
 
-        /** Shows and returns what was observed and still has no grant. */
-        private List<DenialRow> confirm(Access access) {
-            List<DenialRow> open = DenialRow.askLeader(access).stream()
-                    .filter(row -> !row.denial().isEnforced() && row.state() != DenialRow.State.GRANTED)
-                    .toList();
-            if (!open.isEmpty()) {
-                program()
-                        .complain(
-                                "these writes were observed, and may be denied from now on:\n" + DenialRow.text(open));
+        /** Shows what was observed and still has no grant. */
+        @Override
+        Members confirm(ClusterClient cluster, AccessMode before) {
+            if (before == AccessMode.ENFORCING) {
+                return new DenialReport(List.of()).json();
             }
-            if (access.mode() == AccessMode.OFF) {
+            DenialReport open =
+                    DenialReport.ask(cluster, one -> !one.enforced() && one.now() != DenialView.Now.GRANTED);
+            if (!open.denials().isEmpty()) {
+                program().complain("these writes were observed, and may be denied from now on:\n" + open.text());
+            }
+            if (before == AccessMode.OFF) {
                 program().warn("access is off, so it is unknown who lacks a grant; confab access observe finds out");
             } else {
-                program().complain((open.isEmpty() ? "no observed write lacks a grant; " : "") + DenialRow.SINCE);
+                program()
+                        .complain((open.denials().isEmpty() ? "no observed write lacks a grant; " : "")
+                                + DenialReport.SINCE);
             }
             approval.confirm(program().console(), "this denies every write without a grant", "Enforce grants?");
-            return open;
+            return open.json();
         }
     }
 }

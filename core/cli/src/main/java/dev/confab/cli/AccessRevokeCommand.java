@@ -1,15 +1,11 @@
 package dev.confab.cli;
 
-import dev.confab.Access;
-import dev.confab.Author;
-import dev.confab.Confab;
 import dev.confab.access.AccessMode;
-import dev.confab.access.Permission;
-import dev.confab.access.Revocation;
+import dev.confab.internal.api.message.AccessMessages.PermissionView;
+import dev.confab.internal.api.message.AccessMessages.RevocationView;
+import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
-import dev.confab.model.Outcome;
-import dev.confab.model.Pending;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,7 +18,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "confab access revoke [OPTIONS] PRINCIPAL (NAMESPACE | --everything)",
         description = "Removes the grant for exactly that namespace, and says what remains and what goes on.",
         footer = {"", "Example:", "  confab access revoke user:bob prod/acme"})
-final class AccessRevokeCommand extends AdminCommand {
+final class AccessRevokeCommand extends PermissionCommand {
 
     @Parameters(index = "0", paramLabel = "PRINCIPAL", description = AccessGrantCommand.PRINCIPAL)
     private String principal = "";
@@ -42,15 +38,15 @@ final class AccessRevokeCommand extends AdminCommand {
     }
 
     @Override
-    Report run(Confab confab, Author author) {
+    Report run(ClusterClient cluster) {
         String namespace = scope.of(arguments);
-        Access access = writeOptions.access(author);
-        Revocation revocation = await(access.revoke(principal, namespace));
-        if (revocation.outcome() instanceof Outcome.Unchanged) {
+        RevocationView revocation = cluster.send(
+                writeOptions.addTo(ApiRequest.grant("DELETE", principal, namespace)), RevocationView.class);
+        if (revocation.write().outcome().equals("unchanged")) {
             program().warn(principal + " had no grant for exactly " + namespace + " (confab access lists the grants)");
         }
-        Permission left = access.explain(principal, namespace);
-        return Report.of(revocation.outcome())
+        PermissionView left = revocation.left();
+        return Report.of(revocation.write())
                 .with(
                         notes(revocation, left),
                         Json.object(
@@ -58,17 +54,17 @@ final class AccessRevokeCommand extends AdminCommand {
                                 "groupGrants", left.groupGrants(),
                                 "pending",
                                         revocation.pending().stream()
-                                                .map(Pending::id)
+                                                .map(PendingView::id)
                                                 .toList(),
                                 "rollouts", revocation.rollouts()));
     }
 
-    private static String notes(Revocation revocation, Permission left) {
+    private static String notes(RevocationView revocation, PermissionView left) {
         List<String> notes = new ArrayList<>();
         revocation.remaining().forEach(grant -> notes.add("remains: " + GrantTexts.sentence(grant)));
         left.groupGrants()
                 .forEach(grant -> notes.add("remains if the token names the group: " + GrantTexts.sentence(grant)));
-        if (left.isVoter()) {
+        if (left.voter()) {
             notes.add("remains: a voter's certificate administers everything");
         }
         revocation

@@ -1,12 +1,12 @@
 package dev.confab.cli;
 
 import dev.confab.Access;
-import dev.confab.Author;
-import dev.confab.Confab;
 import dev.confab.access.Grant;
+import dev.confab.internal.api.message.AccessMessages.CallerView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
@@ -14,21 +14,32 @@ import picocli.CommandLine.Command;
         name = "whoami",
         description = "Asks the leader who you are, by your token or else your certificate, and lists your grants.",
         footer = {"", "Example:", "  confab access whoami --token-file ~/.confab-token"})
-final class AccessWhoamiCommand extends AdminCommand {
+final class AccessWhoamiCommand extends ClusterCommand {
 
     @Override
-    Report run(Confab confab, Author author) {
-        Access access = author.access();
-        List<String> principals = await(access.principals());
+    boolean isWriting() {
+        return true;
+    }
+
+    @Override
+    Optional<String> url() {
+        return program().settings().urlWithoutAlternative();
+    }
+
+    @Override
+    Report run(ClusterClient cluster) {
+        CallerView caller = cluster.member()
+                .map(member -> askLeader(member.author().access()))
+                .orElseGet(() -> cluster.send(ApiRequest.get("caller"), CallerView.class));
+        List<String> principals = caller.principals();
         if (principals.isEmpty()) {
             throw new RefusedException("the leader cannot tell who you are: that needs TLS");
         }
         String principal = principals.get(0);
-        AccessExplainCommand.warnIfVotersAreUnknown(program(), principal);
-        boolean isVoter = access.explain(principal, Grant.EVERYTHING).isVoter();
-        List<Grant> grants = access.grants().stream()
-                .filter(grant -> principals.contains(grant.principal()))
-                .toList();
+        AccessExplainCommand.warnIfVotersAreUnknown(cluster, program(), principal);
+        boolean isVoter = cluster.member().isPresent()
+                && cluster.permission(principal, Grant.EVERYTHING).voter();
+        List<Grant> grants = caller.grants();
         String names =
                 principals.stream().map(name -> Escapes.line(name) + "\n").collect(Collectors.joining());
         String rights = isVoter ? "a voter's certificate administers everything\n" : GrantTexts.table(grants);
@@ -43,5 +54,14 @@ final class AccessWhoamiCommand extends AdminCommand {
                         isVoter,
                         "grants",
                         grants));
+    }
+
+    private static CallerView askLeader(Access access) {
+        List<String> principals = await(access.principals());
+        return new CallerView(
+                principals,
+                access.grants().stream()
+                        .filter(grant -> principals.contains(grant.principal()))
+                        .toList());
     }
 }

@@ -39,6 +39,10 @@ record ApiRequest(String method, String path, List<String> query, Map<String, St
                         .toArray(String[]::new));
     }
 
+    static ApiRequest grant(String method, String principal, String namespace) {
+        return of(method, "grants").withText("principal", principal).withText("namespace", namespace);
+    }
+
     /** Returns this with a parameter; none for null, false or the empty text. */
     ApiRequest with(String name, @Nullable Object value) {
         return value == null || value.equals(false) || value.equals("") ? this : withText(name, value.toString());
@@ -74,7 +78,7 @@ record ApiRequest(String method, String path, List<String> query, Map<String, St
 
     /** Whether it may change something. */
     boolean isWrite() {
-        return !method.equals("GET") && !query.contains("dryRun=true");
+        return !method.equals("GET") && !path.equals("/v1/searches") && !query.contains("dryRun=true");
     }
 
     /** Path and query. */

@@ -1,6 +1,8 @@
 package dev.confab.cli;
 
 import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.AccessMessages.AccessView;
+import dev.confab.internal.api.message.AccessMessages.PermissionView;
 import dev.confab.internal.api.message.AccessMessages.SealList;
 import dev.confab.internal.api.message.HistoryMessages.LabelsView;
 import dev.confab.internal.api.message.NodeMessages.HeadView;
@@ -33,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A cluster as the commands see it: the operations of the API, and what several commands ask of them. Confined to the command's thread. */
 final class ClusterClient {
+    /** The size of the pages in which long lists are read. */
+    static final int PAGE_BYTES = 1 << 20;
+
     private final Endpoint endpoint;
     private final ConfabCommand program;
     private @Nullable Map<String, PublicSealKey> seals;
@@ -65,7 +70,19 @@ final class ClusterClient {
 
     /** Returns the answer, or throws it if it is a {@link Problem}. */
     Response exchange(ApiRequest request) {
+        return checked(endpoint.send(request));
+    }
+
+    /** As {@link #send}; empty if the node's release does not have the route. */
+    <T extends Record> Optional<T> sendIfKnown(ApiRequest request, Class<T> answer) {
         Response response = endpoint.send(request);
+        boolean isUnknown = response.status() == 404 && !response.headers().containsKey(Problem.API_LEVEL);
+        return isUnknown
+                ? Optional.empty()
+                : Optional.of(JsonObject.parse(checked(response).text()).as(answer));
+    }
+
+    private Response checked(Response response) {
         if (response.status() >= 400) {
             throw explained(Problem.read(JsonObject.parse(response.text())));
         }
@@ -153,6 +170,21 @@ final class ClusterClient {
 
     SchemaView schema(String namespace) {
         return send(ApiRequest.inNamespace("GET", "schemas", namespace), SchemaView.class);
+    }
+
+    AccessView access() {
+        return send(ApiRequest.get("access"), AccessView.class);
+    }
+
+    PermissionView permission(String principal, String namespace) {
+        return send(ApiRequest.grant("GET", principal, namespace), PermissionView.class);
+    }
+
+    /** How many namespaces at or below the prefix the user may read. */
+    int countNamespaces(String prefix) {
+        return send(ApiRequest.get("namespaces").withText("in", prefix), NamespacePage.class)
+                .namespaces()
+                .size();
     }
 
     HeadView head() {

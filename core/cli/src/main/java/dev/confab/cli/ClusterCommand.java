@@ -26,6 +26,9 @@ abstract class ClusterCommand extends ProgramCommand {
     /** Checks the arguments and reads the files that must be right before anything is sent. */
     void prepare() {}
 
+    /** Throws if the node is too old for this command. */
+    void requireSupport(ClusterClient cluster) {}
+
     /** The URL to use; empty to join. */
     Optional<String> url() {
         return program().settings().url();
@@ -35,6 +38,7 @@ abstract class ClusterCommand extends ProgramCommand {
     public Integer call() {
         prepare();
         return program().use(url(), isWriting(), isDecrypting(), cluster -> {
+            requireSupport(cluster);
             namespaces().stream()
                     .filter(cluster::isUnknown)
                     .forEach(namespace -> program().warn(unknown(namespace)));

@@ -115,6 +115,12 @@ record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, 
         return given.contains("url") ? find("url") : Optional.empty();
     }
 
+    /** As {@link #url}, but absent if the command could also join and the URL is not on the command line. */
+    Optional<String> urlWithoutAlternative() {
+        return url().filter(url -> findSaid("url").isPresent()
+                || find("seeds").or(() -> find("discovery")).isEmpty());
+    }
+
     private static String variable(String name) {
         return "CONFAB_" + name.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
     }

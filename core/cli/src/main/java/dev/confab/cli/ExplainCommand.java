@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.KeySpelling;
 import dev.confab.internal.api.message.HistoryMessages.CommitPage;
 import dev.confab.internal.api.message.HistoryMessages.CommitView;
 import dev.confab.internal.api.message.ValueMessages.KeyOrigin;

@@ -1,10 +1,15 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.KeySearch;
+import dev.confab.internal.api.message.ValueMessages.SearchBody;
+import dev.confab.internal.api.message.ValueMessages.SearchPage;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.json.Members;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,34 +34,24 @@ final class FindCommand extends ClusterCommand {
     @Option(names = "--values", description = "Search only values.")
     private boolean isForValues;
 
-    private int unsearched;
-
     @Override
     Report run(ClusterClient cluster) {
         Table table = new Table("NAMESPACE", "KEY", "VALUE");
-        List<String> namespaces = new ArrayList<>();
-        List<Map<String, Object>> found = new ArrayList<>();
-        cluster.forEachNamespace(path, (namespace, contents) -> {
-            Secrets secrets = Secrets.of(contents.isSealed());
-            if (!contents.values().isEmpty() || contents.rules().isEmpty()) {
-                namespaces.add(namespace);
-            }
-            contents.values().forEach((key, stored) -> {
-                String value = contents.isSealed() ? program().keyFiles().open(namespace, key, stored) : stored;
-                boolean isSealed = secrets.isSealed(value);
-                unsearched += isSealed ? 1 : 0;
-                if ((isSearchingKeys() && isInKey(key)) || (isSearchingValues() && !isSealed && isIn(value))) {
-                    table.row(namespace, key, secrets.shown(key, value));
-                    Map<String, Object> json = Json.object("namespace", namespace, "key", key);
-                    json.putAll(secrets.value(key, value));
-                    found.add(json);
-                }
-            });
+        List<SearchPage> pages = search(
+                cluster,
+                new SearchBody(text, Optional.ofNullable(path), isForKeys && !isForValues, isForValues && !isForKeys));
+        List<Members> found = new ArrayList<>();
+        pages.stream().flatMap(page -> page.matches().stream()).forEach(match -> {
+            Secrets secrets = Secrets.of(match.sealed());
+            table.row(match.namespace(), match.key(), secrets.shown(match.key(), match.value()));
+            found.add(Json.object("namespace", match.namespace(), "key", match.key())
+                    .withAll(secrets.value(match.key(), match.value())));
         });
-        if (unsearched > 0 && isSearchingValues()) {
+        long unsearched = pages.stream().mapToLong(SearchPage::unsearched).sum();
+        if (unsearched > 0) {
             program().warn(unsearched + " sealed values were not searched; that needs --key-file");
         }
-        if (path != null && namespaces.isEmpty()) {
+        if (path != null && pages.get(0).namespaces() == 0) {
             program().warn("there is no namespace at or below " + path + " (confab get lists the namespaces)");
         }
         Map<String, Object> json = Json.object("matches", found);
@@ -65,20 +60,32 @@ final class FindCommand extends ClusterCommand {
                 : Report.done(table.toString(), json);
     }
 
-    private boolean isSearchingKeys() {
-        return isForKeys || !isForValues;
+    private List<SearchPage> search(ClusterClient cluster, SearchBody body) {
+        List<SearchPage> pages = new ArrayList<>();
+        ApiRequest request = ApiRequest.of("POST", "searches")
+                .with("pageBytes", ClusterClient.PAGE_BYTES)
+                .withBody(body);
+        for (Optional<String> after = Optional.of(""); after.isPresent(); ) {
+            Optional<SearchPage> page = program().keyFiles().keys().isEmpty()
+                    ? cluster.sendIfKnown(request.with("after", after.get()), SearchPage.class)
+                    : Optional.empty();
+            if (page.isEmpty()) {
+                return List.of(searchHere(cluster, new KeySearch(body)));
+            }
+            pages.add(page.get());
+            after = page.get().next();
+        }
+        return pages;
     }
 
-    private boolean isSearchingValues() {
-        return isForValues || !isForKeys;
-    }
-
-    private boolean isInKey(String key) {
-        String folded = KeySpelling.folded(text);
-        return isIn(key) || (!folded.isEmpty() && KeySpelling.folded(key).contains(folded));
-    }
-
-    private boolean isIn(String whole) {
-        return whole.toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT));
+    private SearchPage searchHere(ClusterClient cluster, KeySearch search) {
+        cluster.forEachNamespace(path, (namespace, contents) -> {
+            Map<String, String> values = new TreeMap<>(contents.values());
+            if (contents.isSealed()) {
+                values.replaceAll((key, stored) -> program().keyFiles().open(namespace, key, stored));
+            }
+            search.add(namespace, contents.isSealed(), values);
+        });
+        return search.result(Optional.empty());
     }
 }

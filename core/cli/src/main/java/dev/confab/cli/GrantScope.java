@@ -1,6 +1,5 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
 import dev.confab.access.Grant;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -26,8 +25,8 @@ final class GrantScope {
         return scope.equals(Grant.EVERYTHING) || (namespace + "/").startsWith(scope + "/");
     }
 
-    static void warnIfUnknown(Confab confab, ConfabCommand program, String scope) {
-        if (!scope.equals(Grant.EVERYTHING) && confab.namespaces().stream().noneMatch(name -> covers(scope, name))) {
+    static void warnIfUnknown(ClusterClient cluster, ConfabCommand program, String scope) {
+        if (!scope.equals(Grant.EVERYTHING) && cluster.countNamespaces(scope) == 0) {
             program.warn(
                     "no namespace at or below " + scope + " has had a key so far (confab get lists the namespaces)");
         }

@@ -21,6 +21,8 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -75,12 +77,11 @@ final class HttpEndpoint implements Endpoint {
             throw foreign(request, answer);
         }
         position = reached.orElse(position);
-        return new Response(
-                answer.statusCode(),
-                Map.of(
-                        "Confab-Connection",
-                        answer.headers().firstValue("Confab-Connection").orElse("")),
-                answer.body());
+        Map<String, String> headers = new HashMap<>();
+        for (String name : List.of("Confab-Connection", Problem.API_LEVEL)) {
+            answer.headers().firstValue(name).ifPresent(value -> headers.put(name, value));
+        }
+        return new Response(answer.statusCode(), headers, answer.body());
     }
 
     private HttpResponse<byte[]> exchange(ApiRequest request) {

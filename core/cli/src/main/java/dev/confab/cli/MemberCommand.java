@@ -11,12 +11,7 @@ abstract class MemberCommand extends ClusterCommand {
 
     @Override
     final Optional<String> url() {
-        ConnectionSettings settings = program().settings();
-        if (settings.url().isPresent()
-                && (settings.findSaid("url").isPresent()
-                        || settings.find("seeds")
-                                .or(() -> settings.find("discovery"))
-                                .isEmpty())) {
+        if (program().settings().urlWithoutAlternative().isPresent()) {
             throw new IllegalArgumentException(spec().qualifiedName()
                     + " does not work through --url; run it as a member, with --seeds or --discovery");
         }

@@ -1,7 +1,7 @@
 package dev.confab.cli;
 
+import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.json.Json;
-import dev.confab.model.Outcome;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -34,19 +34,10 @@ record Report(int exitCode, String text, String complaint, Map<String, ?> json) 
     }
 
     /** What became of a write. */
-    static Report of(Outcome outcome) {
-        return of(
-                outcome instanceof Outcome.Committed
-                        ? "committed"
-                        : outcome instanceof Outcome.Unchanged ? "unchanged" : "conflict",
-                outcome.revision());
-    }
-
-    /** As the other, by the word that JSON has for the outcome. */
-    static Report of(String outcome, long revision) {
-        Map<String, Object> json = Json.object("outcome", outcome, "revision", revision);
-        return switch (outcome) {
-            case "committed" -> done("committed as revision " + revision + "\n", json);
+    static Report of(WriteView write) {
+        Map<String, Object> json = Json.object("outcome", write.outcome(), "revision", write.revision());
+        return switch (write.outcome()) {
+            case "committed" -> done("committed as revision " + write.revision() + "\n", json);
             case "unchanged" -> done("unchanged: it is so already\n", json);
             default ->
                 new Report(

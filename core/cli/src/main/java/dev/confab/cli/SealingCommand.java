@@ -1,7 +1,5 @@
 package dev.confab.cli;
 
-import dev.confab.Confab;
-import dev.confab.ConfigMap;
 import dev.confab.internal.json.Json;
 import dev.confab.sealing.PublicSealKey;
 import java.util.ArrayList;
@@ -11,7 +9,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -19,22 +16,6 @@ import picocli.CommandLine.Command;
         subcommands = {SealingSetCommand.class, SealingResealCommand.class, SealingIdCommand.class},
         footer = {"", "Example:", "  confab sealing"})
 final class SealingCommand extends ClusterCommand {
-
-    /** The namespaces at and below a prefix. */
-    static Stream<ConfigMap> maps(Confab confab, String prefix) {
-        return confab.namespaces().stream()
-                .filter(namespace -> GrantScope.covers(prefix, namespace))
-                .map(confab::map);
-    }
-
-    /** @throws RefusedException if the namespace is under no sealed prefix */
-    static PublicSealKey presentKey(Confab confab, String namespace) {
-        return confab.sealedPrefixes().entrySet().stream()
-                .filter(seal -> GrantScope.covers(seal.getKey(), namespace))
-                .map(Map.Entry::getValue)
-                .findFirst()
-                .orElseThrow(() -> new RefusedException(notSealed(namespace)));
-    }
 
     static String notSealed(String namespace) {
         return namespace + " is under no sealed prefix; confab sealing lists them, and confab sealing set seals one";

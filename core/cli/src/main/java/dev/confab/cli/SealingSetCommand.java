@@ -1,13 +1,13 @@
 package dev.confab.cli;
 
-import dev.confab.Author;
-import dev.confab.Confab;
-import dev.confab.SealResult;
-import dev.confab.Sealing;
+import dev.confab.internal.api.message.AccessMessages.SealBody;
+import dev.confab.internal.api.message.AccessMessages.SealOutcome;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.write.ClientSealing;
 import dev.confab.sealing.PublicSealKey;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "  openssl genpkey -algorithm X25519 -out acme.key; openssl pkey -in acme.key -pubout -out acme.pub",
             "  confab sealing set prod/acme acme.pub"
         })
-final class SealingSetCommand extends AdminCommand {
+final class SealingSetCommand extends PermissionCommand {
 
     @Parameters(index = "0", paramLabel = "PREFIX", description = "A namespace, and all below it.")
     private String prefix = "";
@@ -45,18 +45,23 @@ final class SealingSetCommand extends AdminCommand {
     }
 
     @Override
-    Report run(Confab confab, Author author) {
-        Sealing sealing = writeOptions.sealing(author, prefix);
+    Report run(ClusterClient cluster) {
+        ClientSealing.requirePrefix(prefix);
         PublicSealKey key = PublicSealKey.pem(file);
         Optional<String> before =
-                Optional.ofNullable(confab.sealedPrefixes().get(prefix)).map(PublicSealKey::id);
-        warnOfSharedKey(confab, key);
+                Optional.ofNullable(cluster.seals().get(prefix)).map(PublicSealKey::id);
+        warnOfSharedKey(cluster, key);
         if (before.isEmpty()) {
-            confirmSealing(confab, key);
+            confirmSealing(cluster, key);
         } else if (!before.get().equals(key.id())) {
             confirmRotation(before.get(), key);
         }
-        SealResult report = await(sealing.to(key));
+        SealBody body = new SealBody(Base64.getEncoder().encodeToString(key.toRaw()));
+        SealOutcome report = cluster.send(
+                writeOptions
+                        .addTo(ApiRequest.inNamespace("PUT", "sealing", prefix))
+                        .withBody(body),
+                SealOutcome.class);
         warnOf(
                 report.nodesLackingKey(),
                 "read this prefix and lack the key " + key.id()
@@ -65,7 +70,7 @@ final class SealingSetCommand extends AdminCommand {
         warnOf(
                 report.silentNodes(),
                 "did not answer, so their release and keys are unknown; repeat this command to ask again");
-        return Report.of(report.outcome())
+        return Report.of(report.write())
                 .with(
                         remainder(report),
                         Json.object(
@@ -76,9 +81,9 @@ final class SealingSetCommand extends AdminCommand {
                                 "before",
                                 before,
                                 "plaintext",
-                                report.plaintextValues(),
+                                report.plaintext(),
                                 "onOldKeys",
-                                report.valuesOnOldKeys(),
+                                report.onOldKeys(),
                                 "nodesLackingKey",
                                 report.nodesLackingKey(),
                                 "olderNodes",
@@ -87,8 +92,8 @@ final class SealingSetCommand extends AdminCommand {
                                 report.silentNodes()));
     }
 
-    private void warnOfSharedKey(Confab confab, PublicSealKey key) {
-        List<String> others = confab.sealedPrefixes().entrySet().stream()
+    private void warnOfSharedKey(ClusterClient cluster, PublicSealKey key) {
+        List<String> others = cluster.seals().entrySet().stream()
                 .filter(seal -> seal.getValue().equals(key) && !seal.getKey().equals(prefix))
                 .map(Map.Entry::getKey)
                 .toList();
@@ -99,8 +104,8 @@ final class SealingSetCommand extends AdminCommand {
         }
     }
 
-    private void confirmSealing(Confab confab, PublicSealKey key) {
-        long namespaces = SealingCommand.maps(confab, prefix).count();
+    private void confirmSealing(ClusterClient cluster, PublicSealKey key) {
+        long namespaces = cluster.countNamespaces(prefix);
         if (namespaces == 0) {
             program().warn("there is no namespace at or below " + prefix + " yet (confab get lists the namespaces)");
         }
@@ -123,11 +128,11 @@ final class SealingSetCommand extends AdminCommand {
         }
     }
 
-    private String remainder(SealResult report) {
-        return report.needsReseal()
-                ? "present values stay as they are: " + report.plaintextValues() + " in plaintext, "
-                        + report.valuesOnOldKeys() + " on old keys\n"
-                        + SealingResealCommand.advice(prefix, report.valuesOnOldKeys() > 0)
+    private String remainder(SealOutcome report) {
+        return report.plaintext() + report.onOldKeys() > 0
+                ? "present values stay as they are: " + report.plaintext() + " in plaintext, "
+                        + report.onOldKeys() + " on old keys\n"
+                        + SealingResealCommand.advice(prefix, report.onOldKeys() > 0)
                 : "";
     }
 }

@@ -1,8 +1,5 @@
 package dev.confab.cli;
 
-import dev.confab.Access;
-import dev.confab.Author;
-import dev.confab.Sealing;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -20,17 +17,5 @@ final class WriteOptions {
 
     ApiRequest addTo(ApiRequest write) {
         return write.with("because", reason).withText("as", name);
-    }
-
-    Access access(Author author) {
-        return named(author).access().because(reason);
-    }
-
-    Sealing sealing(Author author, String prefix) {
-        return named(author).sealing(prefix).because(reason);
-    }
-
-    private Author named(Author author) {
-        return name == null ? author : author.as(name);
     }
 }

@@ -26,7 +26,7 @@ record Written(Collection<String> namespaces, WriteView answer) {
     }
 
     Report report() {
-        return Report.of(answer.outcome(), answer.revision())
+        return Report.of(answer)
                 .with(new RolloutNotices("this aborted", answer.abortedRollouts(), answer.openRollouts()));
     }
 }

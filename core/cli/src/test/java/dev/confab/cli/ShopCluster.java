@@ -41,7 +41,7 @@ final class ShopCluster implements BeforeAllCallback, ClassTemplateInvocationCon
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final String LOGIN = System.getProperty("user.name");
-    private static final Pattern FOR_MEMBERS = Pattern.compile("sealing (set|reseal) .*|backup .*");
+    private static final Pattern FOR_MEMBERS = Pattern.compile("sealing set .*|backup .*");
 
     private Nodes nodes;
     private boolean isThroughUrl;

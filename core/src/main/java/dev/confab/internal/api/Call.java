@@ -147,6 +147,11 @@ final class Call {
         return timeout.orElse(TIMEOUT);
     }
 
+    /** After about so many bytes a list goes on with the next page; without a limit unless the client asks for pages. */
+    long pageBytes() {
+        return query.number("pageBytes").orElse(Long.MAX_VALUE);
+    }
+
     /** The namespace of the path, which the caller may read. */
     String readableNamespace() {
         return requireReadable(query.part("namespace"));

@@ -90,7 +90,7 @@ final class Operations {
                 .position("atLeast")
                 .map(call::whenAtLeast)
                 .orElseGet(() -> CompletableFuture.completedFuture(0L));
-        if (route.kind() == Route.Kind.WITH_BODY) {
+        if (route.kind() == Route.Kind.WITH_BODY || route.kind() == Route.Kind.QUESTION) {
             ready = ready.thenCompose(reached -> call.readBody());
         }
         return route.kind() == Route.Kind.MEMORY && ready.isDone()
@@ -102,7 +102,7 @@ final class Operations {
         if (route.kind() == Route.Kind.MEMORY) {
             return reads;
         }
-        return route.method().equals("GET") ? blockingReads : writes;
+        return route.isRead() ? blockingReads : writes;
     }
 
     private CompletableFuture<Response> run(Route route, Call call) {

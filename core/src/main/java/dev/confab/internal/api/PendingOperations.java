@@ -38,7 +38,7 @@ final class PendingOperations {
                         : pending.namespaces().stream().allMatch(call::mayRead));
     }
 
-    private static PendingView view(Call call, Pending pending) {
+    static PendingView view(Call call, Pending pending) {
         Optional<Pending.Expiry> expiry = pending instanceof Pending.Expiry one ? Optional.of(one) : Optional.empty();
         return new PendingView(
                 pending.id(),

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 public final class Problem extends RuntimeException {
     public static final String CONTENT_TYPE = "application/problem+json";
 
+    /** A header of all problems since 0.4.0. Without it, a refused route or parameter may only be too new for the node. */
+    public static final String API_LEVEL = "Confab-Api-Level";
+
     private static final long serialVersionUID = 1L;
     private static final String TYPE_PREFIX = "urn:confab:problem:";
 
@@ -202,7 +205,7 @@ public final class Problem extends RuntimeException {
     }
 
     Response toResponse() {
-        Response response = Response.of(status, CONTENT_TYPE, Json.line(json()));
+        Response response = Response.of(status, CONTENT_TYPE, Json.line(json())).with(API_LEVEL, "2");
         return switch (status) {
             case 401 -> response.with("WWW-Authenticate", "Bearer");
             case 503 -> response.with("Retry-After", "1");

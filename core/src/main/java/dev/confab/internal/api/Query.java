@@ -87,6 +87,16 @@ final class Query {
         return !text.equalsIgnoreCase("false");
     }
 
+    <E extends Enum<E>> E choice(String name, Class<E> type) {
+        List<E> all = List.of(type.getEnumConstants());
+        String text = require(name);
+        return all.stream()
+                .filter(each -> each.name().equalsIgnoreCase(text))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        name + " must be one of " + all + ", was " + JsonObject.quoted(text)));
+    }
+
     Optional<Long> number(String name) {
         return find(name).map(text -> number(name, text));
     }

@@ -128,7 +128,7 @@ final class Reads {
         List<ListedNamespace> listed = new ArrayList<>();
         long bytes = 0;
         String last = null;
-        for (String name : names(call, hasContents)) {
+        for (String name : names(call, call.query().find("in"), hasContents)) {
             if (bytes > PAGE_BYTES) {
                 return new NamespacePage(listed, Optional.ofNullable(last));
             }
@@ -146,11 +146,9 @@ final class Reads {
         return new NamespacePage(listed, Optional.empty());
     }
 
-    private static List<String> names(Call call, boolean withSchemas) {
-        String in = call.query()
-                .find("in")
-                .map(path -> path.endsWith("/") ? path : path + "/")
-                .orElse("");
+    /** The namespaces at or below the prefix that the caller may read, from the parameter {@code after} on. */
+    static List<String> names(Call call, Optional<String> prefix, boolean withSchemas) {
+        String in = prefix.map(path -> path.endsWith("/") ? path : path + "/").orElse("");
         String after = call.query().find("after").orElse("");
         return call.state().namespaceNames().stream()
                 .map(name -> withSchemas ? Objects.requireNonNullElse(SystemNamespaces.ruledBy(name), name) : name)

@@ -26,7 +26,13 @@ record Route(
         /** May block on the disk or on other nodes. */
         BLOCKING,
         /** Blocks, and reads the request's body. */
-        WITH_BODY
+        WITH_BODY,
+        /** As {@link #WITH_BODY}, but writes nothing. */
+        QUESTION
+    }
+
+    boolean isRead() {
+        return method.equals("GET") || kind == Kind.QUESTION;
     }
 
     /** Returns a route whose handler may wait for a change. */

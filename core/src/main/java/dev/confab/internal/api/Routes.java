@@ -2,6 +2,7 @@ package dev.confab.internal.api;
 
 import static dev.confab.internal.api.Route.Kind.BLOCKING;
 import static dev.confab.internal.api.Route.Kind.MEMORY;
+import static dev.confab.internal.api.Route.Kind.QUESTION;
 import static dev.confab.internal.api.Route.Kind.WITH_BODY;
 
 import dev.confab.model.ImportMode;
@@ -20,7 +21,16 @@ final class Routes {
             Route.json("GET /v1/head", "sync history", BLOCKING, NodeOperations::head),
             Route.json("GET /v1/status", "wait", BLOCKING, StatusOperation::status),
             Route.json("GET /v1/adoption", "revision wait", BLOCKING, AdoptionOperation::adoption),
-            Route.tagged("/v1/sealing", "", MEMORY, NodeOperations::sealing),
+            Route.tagged("/v1/sealing", "", MEMORY, SealOperations::list),
+            Route.json("PUT /v1/sealing/{namespace}", WRITE, WITH_BODY, SealOperations::seal),
+            Route.json("POST /v1/reseals/{namespace}", WRITE, BLOCKING, SealOperations::reseal),
+            Route.json("GET /v1/access", "", MEMORY, AccessOperations::read),
+            Route.json("PUT /v1/access", WRITE + " mode", BLOCKING, AccessOperations::setMode),
+            Route.json("GET /v1/grants", "principal namespace", MEMORY, AccessOperations::explain),
+            Route.json("PUT /v1/grants", WRITE + " principal namespace right", BLOCKING, AccessOperations::grant),
+            Route.json("DELETE /v1/grants", WRITE + " principal namespace", BLOCKING, AccessOperations::revoke),
+            Route.json("GET /v1/denials", "", BLOCKING, AccessOperations::denials),
+            Route.json("POST /v1/searches", "after pageBytes", QUESTION, KeySearch::answer),
             Route.waiting("/v1/keys/{namespace}/{key}", "format", Reads::key),
             Route.json(
                     "PUT /v1/keys/{namespace}/{key}", WRITE_OR_DRY_RUN + " expiresAfter", WITH_BODY, Transactions::put),

@@ -50,6 +50,12 @@ final class Write {
         this.isDryRun = call.query().is("dryRun");
     }
 
+    /** Returns a change of permissions under that prefix, which takes no condition. */
+    static Write byAdministrator(Call call, String prefix) {
+        Conditions.of(call).requireNone();
+        return new Write(call).requireRight(Right.ADMIN, prefix);
+    }
+
     boolean isDryRun() {
         return isDryRun;
     }

@@ -6,6 +6,7 @@ import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.seal.Envelope;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.seal.Prefixes;
 import dev.confab.internal.state.seal.SealedText;
 import dev.confab.model.InvalidValueException;
 import dev.confab.schema.Violation;
@@ -94,5 +95,10 @@ public final class ClientSealing {
                         && value.equals(encryption.plaintext(namespace, key, old))
                 ? old
                 : sealTo.seal(namespace, key, value);
+    }
+
+    /** Throws an {@link IllegalArgumentException} if that could not be a sealed prefix. */
+    public static void requirePrefix(String prefix) {
+        Prefixes.require(prefix);
     }
 }

@@ -70,6 +70,10 @@ final class ServedCluster implements AutoCloseable {
                 GET caller
                 GET status?wait=0s
                 GET sealing
+                GET access
+                GET grants?principal=user:ann&namespace=NS
+                GET denials
+                POST searches?pageBytes=1000 {'text':'a'}
                 PUT keys/NS/a?because=why&as=ann&timeout=10s 1
                 PUT keys/NS/b?expiresAfter=1h 2
                 GET head?sync=true&history=true

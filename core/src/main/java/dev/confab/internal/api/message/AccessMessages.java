@@ -1,7 +1,14 @@
 package dev.confab.internal.api.message;
 
+import dev.confab.access.AccessMode;
 import dev.confab.access.Grant;
+import dev.confab.access.Permission;
+import dev.confab.access.Right;
+import dev.confab.internal.api.message.ValueMessages.PendingView;
+import dev.confab.internal.api.message.WriteMessages.WriteView;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Grants and seals. */
 public interface AccessMessages {
@@ -11,4 +18,66 @@ public interface AccessMessages {
     record SealList(List<SealView> prefixes) {}
 
     record SealView(String prefix, String keyId, String publicKey) {}
+
+    record AccessView(AccessMode mode, List<Grant> grants) {}
+
+    record PermissionView(
+            String principal,
+            String namespace,
+            AccessMode mode,
+            Optional<Right> right,
+            boolean voter,
+            List<Grant> grants,
+            List<Grant> groupGrants) {
+
+        public static PermissionView of(Permission is) {
+            return new PermissionView(
+                    is.principal(), is.namespace(), is.mode(), is.right(), is.isVoter(), is.grants(), is.groupGrants());
+        }
+
+        public Permission toPermission() {
+            return new Permission(principal, namespace, mode, voter, grants, groupGrants);
+        }
+    }
+
+    record RevocationView(
+            WriteView write,
+            List<Grant> remaining,
+            List<PendingView> pending,
+            List<String> rollouts,
+            PermissionView left) {}
+
+    record DenialList(List<DenialView> denials) {}
+
+    record DenialView(
+            String principal, String namespace, Right right, boolean enforced, long count, Instant last, Now now) {
+
+        /** What would become of the same request now. A denial names the user, but not the groups of the token. */
+        public enum Now {
+            GRANTED,
+            GROUP_GRANTED,
+            MISSING,
+            IMPOSSIBLE
+        }
+    }
+
+    record SealBody(String publicKey) {}
+
+    record SealOutcome(
+            WriteView write,
+            long plaintext,
+            long onOldKeys,
+            List<String> nodesLackingKey,
+            List<String> olderNodes,
+            List<String> silentNodes) {}
+
+    record ResealView(
+            String keyId,
+            List<ResealedValue> rewritten,
+            List<ResealedValue> skipped,
+            List<ResealedValue> pending,
+            Optional<String> warning) {}
+
+    /** Without a key id it is or was plaintext. */
+    record ResealedValue(String namespace, String key, Optional<String> keyId, Optional<String> note) {}
 }

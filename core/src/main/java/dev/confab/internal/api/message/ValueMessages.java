@@ -84,4 +84,18 @@ public interface ValueMessages {
             Optional<String> restores,
             @Json.Flag boolean sealed,
             Optional<List<String>> changes) {}
+
+    record SearchBody(
+            String text,
+            Optional<String> in,
+            @Json.Flag boolean onlyKeys,
+            @Json.Flag boolean onlyValues) {}
+
+    record SearchPage(List<SearchMatch> matches, long namespaces, long unsearched, Optional<String> next) {}
+
+    record SearchMatch(
+            String namespace,
+            String key,
+            String value,
+            @Json.Flag boolean sealed) {}
 }

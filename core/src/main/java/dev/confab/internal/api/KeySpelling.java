@@ -1,14 +1,14 @@
-package dev.confab.cli;
+package dev.confab.internal.api;
 
 import java.util.Locale;
 
 /** Compares keys as settings and Spring do, for which {@code pool.maxSize} is {@code pool.max-size}. */
-final class KeySpelling {
+public final class KeySpelling {
 
     private KeySpelling() {}
 
     /** Returns the key in lower case, without dashes and underscores, and with dots for brackets. */
-    static String folded(String key) {
+    public static String folded(String key) {
         return key.toLowerCase(Locale.ROOT)
                 .replace("-", "")
                 .replace("_", "")

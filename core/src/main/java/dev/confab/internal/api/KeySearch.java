@@ -1,0 +1,69 @@
+package dev.confab.internal.api;
+
+import dev.confab.internal.api.message.ValueMessages.SearchBody;
+import dev.confab.internal.api.message.ValueMessages.SearchMatch;
+import dev.confab.internal.api.message.ValueMessages.SearchPage;
+import dev.confab.sealing.PublicSealKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Collects the keys and values that contain a text. It runs on the node, or in a client that decrypts values or has an older node. Used once. */
+public final class KeySearch {
+
+    private final SearchBody search;
+    private final String lowerCase;
+    private final String folded;
+    private final List<SearchMatch> matches = new ArrayList<>();
+    private long namespaces;
+    private long unsearched;
+    private long chars;
+
+    public KeySearch(SearchBody search) {
+        this.search = search;
+        this.lowerCase = search.text().toLowerCase(Locale.ROOT);
+        this.folded = KeySpelling.folded(search.text());
+    }
+
+    static Record answer(Call call) {
+        KeySearch search = new KeySearch(call.body(SearchBody.class));
+        Optional<String> last = Optional.empty();
+        for (String name : Reads.names(call, search.search.in(), false)) {
+            if (search.chars > call.pageBytes()) {
+                return search.result(last);
+            }
+            search.add(
+                    name,
+                    call.state().seals().covers(name),
+                    call.state().namespace(name).toMap());
+            last = Optional.of(name);
+        }
+        return search.result(Optional.empty());
+    }
+
+    public void add(String namespace, boolean isSealed, Map<String, String> values) {
+        namespaces++;
+        values.forEach((key, value) -> {
+            boolean isCiphertext = isSealed && PublicSealKey.idOf(value).isPresent();
+            unsearched += isCiphertext && !search.onlyKeys() ? 1 : 0;
+            if ((!search.onlyValues() && isInKey(key)) || (!search.onlyKeys() && !isCiphertext && isIn(value))) {
+                matches.add(new SearchMatch(namespace, key, value, isSealed));
+                chars += namespace.length() + key.length() + value.length();
+            }
+        });
+    }
+
+    public SearchPage result(Optional<String> next) {
+        return new SearchPage(matches, namespaces, unsearched, next);
+    }
+
+    private boolean isInKey(String key) {
+        return isIn(key) || (!folded.isEmpty() && KeySpelling.folded(key).contains(folded));
+    }
+
+    private boolean isIn(String whole) {
+        return whole.toLowerCase(Locale.ROOT).contains(lowerCase);
+    }
+}

@@ -1,0 +1,74 @@
+package dev.confab.internal.api;
+
+import dev.confab.ResealResult;
+import dev.confab.SealResult;
+import dev.confab.access.Grant;
+import dev.confab.access.Right;
+import dev.confab.internal.api.message.AccessMessages.ResealView;
+import dev.confab.internal.api.message.AccessMessages.ResealedValue;
+import dev.confab.internal.api.message.AccessMessages.SealBody;
+import dev.confab.internal.api.message.AccessMessages.SealList;
+import dev.confab.internal.api.message.AccessMessages.SealOutcome;
+import dev.confab.internal.api.message.AccessMessages.SealView;
+import dev.confab.internal.state.access.Grants;
+import dev.confab.sealing.PublicSealKey;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists the sealed prefixes, seals one, and encrypts its present values. */
+final class SealOperations {
+
+    private SealOperations() {}
+
+    /** Those under which the caller may read something. */
+    static Record list(Call call) {
+        List<Grant> grants = call.caller().grants(call.state());
+        return new SealList(call.state().seals().all().stream()
+                .filter(seal -> call.mayRead(seal.prefix())
+                        || grants.stream().anyMatch(grant -> Grants.covers(seal.prefix(), grant.namespace())))
+                .map(seal -> new SealView(
+                        seal.prefix(), seal.keyId(), Base64.getEncoder().encodeToString(seal.rawPublicKey())))
+                .toList());
+    }
+
+    static Record seal(Call call) {
+        String prefix = call.query().part("namespace");
+        Write write = Write.byAdministrator(call, prefix);
+        PublicSealKey key = PublicSealKey.raw(
+                Base64.getDecoder().decode(call.body(SealBody.class).publicKey()));
+        SealResult result = call.author().sealing(prefix).to(key).join();
+        return new SealOutcome(
+                write.answer(result.outcome()),
+                result.plaintextValues(),
+                result.valuesOnOldKeys(),
+                result.nodesLackingKey(),
+                result.olderNodes(),
+                result.silentNodes());
+    }
+
+    /** Over HTTP it skips the values on old keys, since the API decrypts nothing. */
+    static Record reseal(Call call) {
+        String prefix = call.query().part("namespace");
+        new Write(call).requireRight(Right.WRITE, prefix);
+        Conditions.of(call).requireNone();
+        ResealResult result = call.author().sealing(prefix).reseal().join();
+        call.refreshWithoutTokenCheck();
+        return new ResealView(
+                result.keyId(),
+                views(result.rewritten()),
+                views(result.skipped()),
+                views(result.pending()),
+                result.warning());
+    }
+
+    private static List<ResealedValue> views(List<ResealResult.Value> values) {
+        return values.stream()
+                .map(one -> new ResealedValue(
+                        one.namespace(),
+                        one.key(),
+                        one.keyId(),
+                        Optional.of(one.note()).filter(note -> !note.isEmpty())))
+                .toList();
+    }
+}
