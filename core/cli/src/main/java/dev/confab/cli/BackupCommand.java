@@ -3,6 +3,7 @@ package dev.confab.cli;
 import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.cli.write.Approval;
 import dev.confab.internal.json.Json;
 import dev.confab.runtime.NewestCopy;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ final class BackupCommand extends MemberCommand {
     }
 
     @Override
-    boolean isDecrypting() {
+    protected boolean isDecrypting() {
         return false;
     }
 

@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.access.InvalidTokenException;
+import dev.confab.cli.client.ClusterClient;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.node.Diagnosis;
 import java.util.List;
@@ -9,28 +10,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** A command that asks the cluster or changes it, through a URL or as a member that joins and leaves. Used once. */
-abstract class ClusterCommand extends ProgramCommand {
+public abstract class ClusterCommand extends ProgramCommand {
     /** Does it. What it throws is told by {@link Failure}. */
-    abstract Report run(ClusterClient cluster);
+    protected abstract Report run(ClusterClient cluster);
 
     /** Whether these arguments make it write. A member then acts with the user's token if there is one, else with its certificate. */
-    boolean isWriting() {
+    protected boolean isWriting() {
         return false;
     }
 
     /** Whether a member's node gets the keys of {@code --key-file}. */
-    boolean isDecrypting() {
+    protected boolean isDecrypting() {
         return true;
     }
 
     /** Checks the arguments and reads the files that must be right before anything is sent. */
-    void prepare() {}
+    protected void prepare() {}
 
     /** Throws if the node is too old for this command. */
-    void requireSupport(ClusterClient cluster) {}
+    protected void requireSupport(ClusterClient cluster) {}
 
     /** The URL to use; empty to join. */
-    Optional<String> url() {
+    protected Optional<String> url() {
         return program().settings().url();
     }
 
@@ -65,7 +66,7 @@ abstract class ClusterCommand extends ProgramCommand {
     }
 
     /** The namespaces that should exist: by default all arguments that the help calls NAMESPACE. */
-    List<String> namespaces() {
+    protected List<String> namespaces() {
         return spec().args().stream()
                 .filter(argument -> argument.paramLabel().equals("NAMESPACE"))
                 .flatMap(argument -> argument.stringValues().stream())
@@ -73,12 +74,12 @@ abstract class ClusterCommand extends ProgramCommand {
                 .toList();
     }
 
-    static String unknown(String namespace) {
+    public static String unknown(String namespace) {
         return "the namespace " + namespace + " is unknown, it has had no key so far (confab get lists the namespaces)";
     }
 
     /** Waits for a future of the node, which completes within its deadline, and throws what it failed with. */
-    static <T> T await(CompletableFuture<T> future) {
+    public static <T> T await(CompletableFuture<T> future) {
         try {
             return future.join();
         } catch (CompletionException e) {

@@ -1,6 +1,10 @@
 package dev.confab.cli;
 
 import dev.confab.access.Credential;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.client.HttpEndpoint;
+import dev.confab.cli.client.MemberEndpoint;
+import dev.confab.cli.sealing.KeyFiles;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.NodeMessages.HeadView;
 import dev.confab.internal.json.Json;
@@ -35,7 +39,7 @@ import picocli.CommandLine.ScopeType;
             "",
             "Exit codes: 0 done, 1 refused or conflict, 2 wrong call, 3 no quorum."
         })
-final class ConfabCommand {
+public final class ConfabCommand {
 
     private final Console console;
     private final Map<String, String> environment;
@@ -87,21 +91,21 @@ final class ConfabCommand {
         return exitCode;
     }
 
-    Console console() {
+    public Console console() {
         return console;
     }
 
-    boolean isJson() {
+    public boolean isJson() {
         return isJson;
     }
 
     /** How long the user is ready to wait for the cluster. */
-    Duration timeout() {
+    public Duration timeout() {
         return connectionOptions.timeout();
     }
 
     /** How the cluster is reached, by the options, the environment and the file. */
-    ConnectionSettings settings() {
+    public ConnectionSettings settings() {
         return connectionOptions.settings(environment);
     }
 
@@ -116,7 +120,7 @@ final class ConfabCommand {
      * @param isWriting whether a member needs the user's token
      * @param isDecrypting whether the user's private keys must fit; a member's node then gets them
      */
-    <T> T use(Optional<String> url, boolean isWriting, boolean isDecrypting, Function<ClusterClient, T> task) {
+    public <T> T use(Optional<String> url, boolean isWriting, boolean isDecrypting, Function<ClusterClient, T> task) {
         KeyFiles keys = isDecrypting ? keyFiles() : new KeyFiles(Map.of());
         if (url.isPresent()) {
             if (ModuleLayer.boot().findModule("java.net.http").isEmpty()) {
@@ -165,24 +169,24 @@ final class ConfabCommand {
         }
     }
 
-    KeyFiles keyFiles() {
+    public KeyFiles keyFiles() {
         if (keyFiles == null) {
             keyFiles = KeyFiles.read(connectionOptions.keyFiles(settings()));
         }
         return keyFiles;
     }
 
-    void complain(String text) {
+    public void complain(String text) {
         console.err().print(text + "\n");
         console.flush();
     }
 
     /** Says on standard error what may be a mistake, also with {@code --json}. The exit code stays. */
-    void warn(String text) {
+    public void warn(String text) {
         complain("warning: " + Escapes.line(text));
     }
 
-    void print(Report report) {
+    public void print(Report report) {
         if (!isJson) {
             console.out().print(report.text());
             console.out().flush();

@@ -4,6 +4,8 @@ import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.PeerStatus;
 import dev.confab.Status;
+import dev.confab.cli.node.CommandOptions;
+import dev.confab.cli.sealing.KeyFiles;
 import dev.confab.gossip.DnsDiscovery;
 import dev.confab.gossip.transport.ClusterSecret;
 import dev.confab.gossip.transport.Tls;
@@ -22,10 +24,10 @@ import java.util.regex.Pattern;
  * @param place the seeds or the discovery, for messages
  * @param timeout how long the cluster may take to let a node in, and to answer a write
  */
-record Connection(ConfabOptions options, String place, Duration timeout) {
+public record Connection(ConfabOptions options, String place, Duration timeout) {
 
     /** The label of nodes that are commands, by which they can be told from applications; rollouts leave them out. */
-    static final String LABEL = "program";
+    public static final String LABEL = "program";
 
     static final String LABEL_VALUE = "confab-cli";
 

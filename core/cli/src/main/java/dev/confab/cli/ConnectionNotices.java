@@ -3,19 +3,19 @@ package dev.confab.cli;
 import java.util.function.Consumer;
 
 /** Tells the user of a long-running command when it has lost the cluster, and when it has it again. Not thread-safe. */
-final class ConnectionNotices {
+public final class ConnectionNotices {
     /** What stands for the state of a node that the command does not reach. */
-    static final String UNREACHED = "isolated";
+    public static final String UNREACHED = "isolated";
 
     private final Consumer<String> user;
     private boolean isLost;
 
-    ConnectionNotices(Consumer<String> user) {
+    public ConnectionNotices(Consumer<String> user) {
         this.user = user;
     }
 
     /** Takes the node's state as the header {@code Confab-Connection} has it. */
-    void onConnection(String now) {
+    public void onConnection(String now) {
         if (isLost && now.equals("ready")) {
             isLost = false;
             user.accept("the cluster is back; what changed meanwhile is printed too");

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * How to reach a cluster, by the names that a Spring Boot application has for it: {@code seeds} is {@code --seeds}, else the variable {@code
  * CONFAB_SEEDS}, else {@code confab.seeds} in a file. Immutable.
  */
-record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, Map<String, String> file) {
+public record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, Map<String, String> file) {
 
     private static final String PREFIX = "confab.";
 
@@ -39,18 +39,18 @@ record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, 
     }
 
     /** Adds the options of one command to what the command line says. */
-    ConnectionSettings with(Map<String, ?> more) {
+    public ConnectionSettings with(Map<String, ?> more) {
         Map<String, Object> all = new HashMap<>(said);
         all.putAll(more);
         return new ConnectionSettings(all, environment, file);
     }
 
     /** What the command line alone may say: environment and file may be those of an application, which has its own address. */
-    Optional<String> findSaid(String name) {
+    public Optional<String> findSaid(String name) {
         return Optional.<Object>ofNullable(said.get(name)).map(String::valueOf);
     }
 
-    Optional<String> find(String name) {
+    public Optional<String> find(String name) {
         return findEvenIfBlank(name).filter(value -> !value.isBlank());
     }
 
@@ -60,7 +60,7 @@ record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, 
     }
 
     /** A name without what Spring Boot ignores in it, so that all its spellings are equal. */
-    static String folded(String name) {
+    public static String folded(String name) {
         return name.replaceAll("[-_.\\[\\]]", "").toLowerCase(Locale.ROOT);
     }
 
@@ -106,7 +106,7 @@ record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, 
      *
      * @throws IllegalArgumentException if the command line has both, or an empty URL
      */
-    Optional<String> url() {
+    public Optional<String> url() {
         List<String> given = firstGiven("url", "seeds", "discovery");
         if (findSaid("url").filter(url -> given.size() > 1 || url.isBlank()).isPresent()) {
             throw new IllegalArgumentException(
@@ -116,7 +116,7 @@ record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, 
     }
 
     /** As {@link #url}, but absent if the command could also join and the URL is not on the command line. */
-    Optional<String> urlWithoutAlternative() {
+    public Optional<String> urlWithoutAlternative() {
         return url().filter(url -> findSaid("url").isPresent()
                 || find("seeds").or(() -> find("discovery")).isEmpty());
     }
@@ -126,7 +126,7 @@ record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, 
     }
 
     /** The elements of a list with commas; empty if it is not set. */
-    List<String> findAll(String name) {
+    public List<String> findAll(String name) {
         return find(name).map(all -> List.of(all.strip().split("\\s*,\\s*"))).orElse(List.of());
     }
 
@@ -145,7 +145,7 @@ record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, 
      *
      * @throws IllegalArgumentException if it has neither
      */
-    List<String> seeds() {
+    public List<String> seeds() {
         if (discovery().isPresent()) {
             return List.of();
         }
@@ -161,7 +161,7 @@ record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, 
      *
      * @throws IllegalArgumentException if they are set, but a name is empty
      */
-    List<String> voters() {
+    public List<String> voters() {
         List<String> names = findEvenIfBlank("tls.voters")
                 .map(voters -> List.of(voters.strip().split("\\s*,\\s*", -1)))
                 .orElse(List.of());
@@ -173,7 +173,7 @@ record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, 
     }
 
     /** @throws IllegalArgumentException if it is nowhere */
-    String require(String name) {
+    public String require(String name) {
         return find(name)
                 .orElseThrow(() -> new IllegalArgumentException("--" + name.replace('.', '-') + " must be given too"));
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param isTerminal whether a person can answer
  * @param hiddenInput shows a prompt on the terminal, and returns the line that is typed without showing it; empty at the end of the input
  */
-record Console(
+public record Console(
         InputStream in, PrintStream out, PrintStream err, boolean isTerminal, UnaryOperator<String> hiddenInput) {
 
     Console(InputStream in, PrintStream out, PrintStream err, boolean isTerminal) {
@@ -51,7 +51,7 @@ record Console(
     }
 
     /** Shows a question and returns whether the answer was yes. */
-    boolean confirm(String question) {
+    public boolean confirm(String question) {
         out.flush();
         err.print(question + " [y/N] ");
         err.flush();
@@ -70,7 +70,7 @@ record Console(
      * @throws IllegalArgumentException if there is no terminal, or it cannot decode what was typed
      * @throws RefusedException if the answers are empty or differ
      */
-    String askSecret(String key) {
+    public String askSecret(String key) {
         if (!isTerminal) {
             throw new IllegalArgumentException("there is no terminal to ask for the value on: give --file FILE, or"
                     + " --file - for standard input");
@@ -98,7 +98,7 @@ record Console(
     }
 
     /** Why {@code out} failed. */
-    String outputFailure() {
+    public String outputFailure() {
         return out instanceof StandardOutput standard ? standard.failure() : "a write failed";
     }
 

@@ -19,13 +19,13 @@ import java.util.stream.Collectors;
  *
  * @param isSealed whether no text may show its values
  */
-record Diff(String namespace, Comparison comparison, boolean isSealed) {
+public record Diff(String namespace, Comparison comparison, boolean isSealed) {
     /** Returns the differences of an answer. */
-    static List<Diff> all(List<DifferenceView> views) {
+    public static List<Diff> all(List<DifferenceView> views) {
         return views.stream().map(Diff::of).toList();
     }
 
-    static Diff of(DifferenceView view) {
+    public static Diff of(DifferenceView view) {
         SortedMap<String, String> added = new TreeMap<>();
         SortedMap<String, Comparison.Values> changed = new TreeMap<>();
         SortedMap<String, String> removed = new TreeMap<>();
@@ -46,7 +46,7 @@ record Diff(String namespace, Comparison comparison, boolean isSealed) {
     }
 
     /** In the style of a unified diff, secrets hidden; empty if nothing differs. */
-    static String text(Collection<Diff> differences) {
+    public static String text(Collection<Diff> differences) {
         return differences.stream()
                 .flatMap(diff -> diff.text().lines())
                 .map(line -> Escapes.line(line) + "\n")
@@ -54,26 +54,26 @@ record Diff(String namespace, Comparison comparison, boolean isSealed) {
     }
 
     /** An object for each key that differs, secrets hidden. */
-    static List<Map<String, Object>> json(Collection<Diff> differences) {
+    public static List<Map<String, Object>> json(Collection<Diff> differences) {
         return differences.stream()
                 .flatMap(diff -> diff.comparison.keys().stream().map(diff::change))
                 .toList();
     }
 
     /** As {@link #json}, by namespace. */
-    static Map<String, Object> jsonByNamespace(Collection<Diff> differences) {
+    public static Map<String, Object> jsonByNamespace(Collection<Diff> differences) {
         Map<String, Object> changes = new TreeMap<>();
         differences.forEach(diff -> changes.put(diff.namespace, json(List.of(diff))));
         return changes;
     }
 
-    static int keys(Collection<Diff> differences) {
+    public static int keys(Collection<Diff> differences) {
         return differences.stream()
                 .mapToInt(diff -> diff.comparison.keys().size())
                 .sum();
     }
 
-    Diff titled(String from, String to) {
+    public Diff titled(String from, String to) {
         return new Diff(
                 namespace,
                 new Comparison(from, to, comparison.added(), comparison.changed(), comparison.removed()),
@@ -81,7 +81,7 @@ record Diff(String namespace, Comparison comparison, boolean isSealed) {
     }
 
     /** Returns this without the changed keys whose two values are the same by that test. */
-    Diff without(BiPredicate<String, Comparison.Values> isSame) {
+    public Diff without(BiPredicate<String, Comparison.Values> isSame) {
         SortedMap<String, Comparison.Values> changed = new TreeMap<>(comparison.changed());
         changed.entrySet().removeIf(entry -> isSame.test(entry.getKey(), entry.getValue()));
         return new Diff(

@@ -10,7 +10,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads a duration as settings do ({@code 1.5s}, {@code PT5M}), and also whole units in any order ({@code 30m1h}). */
-final class DurationConverter implements ITypeConverter<Duration> {
+public final class DurationConverter implements ITypeConverter<Duration> {
 
     private static final Pattern PART = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
     private static final Map<String, Duration> UNITS = Map.of(
@@ -30,13 +30,13 @@ final class DurationConverter implements ITypeConverter<Duration> {
     }
 
     /** @throws IllegalArgumentException if it is none, or negative */
-    static Duration parse(String text) {
+    public static Duration parse(String text) {
         return find(text)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "a time must be written as 500ms, 1.5s, 30s, 1h30m or 7d, was " + text));
     }
 
-    static Optional<Duration> find(String text) {
+    public static Optional<Duration> find(String text) {
         if (text.matches("(?:" + PART.pattern() + ")++")) {
             return Optional.of(sum(text));
         }

@@ -2,6 +2,7 @@ package dev.confab.cli;
 
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
+import dev.confab.cli.access.GrantTexts;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.ValueMessages.ViolationView;
 import dev.confab.internal.text.Escapes;
@@ -15,7 +16,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** What a command says of an exception, and the exit code that goes with it. */
-final class Failure {
+public final class Failure {
 
     /** A private key as PEM, its Base64 line alone, or PEM in Base64, as Kubernetes prints it. */
     private static final Pattern PRIVATE_KEY = Pattern.compile(
@@ -23,7 +24,7 @@ final class Failure {
 
     private Failure() {}
 
-    static int exitCode(Throwable failure) {
+    public static int exitCode(Throwable failure) {
         return switch (Problem.of(failure).type()) {
             case NO_QUORUM, OUTCOME_UNKNOWN, UNAVAILABLE -> ExitCode.NO_QUORUM;
             case BAD_REQUEST -> ExitCode.WRONG_CALL;
@@ -32,13 +33,13 @@ final class Failure {
     }
 
     /** As {@link #message}, without the passwords of refused values. */
-    static String text(Throwable failure) {
+    public static String text(Throwable failure) {
         Problem problem = Problem.of(failure);
         return problem.type() == Problem.Type.INVALID_VALUE ? invalid(problem, Failure::shown) : message(failure);
     }
 
     /** Where the library's message tells a programmer what to call, this tells a user what to type. */
-    static String message(Throwable failure) {
+    public static String message(Throwable failure) {
         if (failure instanceof InvalidPathException path) {
             return "Java cannot open " + path.getInput() + " (" + path.getReason()
                     + "); if it is not ASCII, set LC_ALL=C.UTF-8";
@@ -58,7 +59,7 @@ final class Failure {
     }
 
     /** Whether a write was refused because a stored value could not be decrypted. */
-    static boolean needsKey(Problem problem) {
+    public static boolean needsKey(Problem problem) {
         return problem.type() == Problem.Type.SEALED
                 || (problem.type() == Problem.Type.INVALID_VALUE
                         && problem.details(Problem.Invalid.class).violations().stream()
@@ -66,7 +67,7 @@ final class Failure {
     }
 
     /** The violation as text output shows it: the schema itself hides fewer secrets. */
-    static Violation shown(Violation violation) {
+    public static Violation shown(Violation violation) {
         if (ReleasedText.NEEDS_DECRYPTION.is(violation.expected())
                 || ReleasedText.DAMAGED_SEALED_TEXT.is(violation.expected())) {
             return violation;

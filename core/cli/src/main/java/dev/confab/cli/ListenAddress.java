@@ -8,7 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 
 /** Where a command listens for the nodes, which connect back to it. Asks the resolver, so it may block. */
-final class ListenAddress {
+public final class ListenAddress {
 
     private ListenAddress() {}
 
@@ -52,7 +52,7 @@ final class ListenAddress {
     }
 
     /** Whether only this machine reaches it. */
-    static boolean isLoopback(String address) {
+    public static boolean isLoopback(String address) {
         try {
             return InetAddress.getByName(Address.parse(address).host()).isLoopbackAddress();
         } catch (UnknownHostException e) {

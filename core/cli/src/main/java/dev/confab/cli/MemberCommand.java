@@ -2,6 +2,8 @@ package dev.confab.cli;
 
 import dev.confab.Author;
 import dev.confab.Confab;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.client.MemberEndpoint;
 import java.util.Optional;
 
 /** A command that the HTTP API has no operation for, so that it must join the cluster. Used once. */
@@ -10,7 +12,7 @@ abstract class MemberCommand extends ClusterCommand {
     abstract Report run(Confab confab, Author author);
 
     @Override
-    final Optional<String> url() {
+    protected final Optional<String> url() {
         if (program().settings().urlWithoutAlternative().isPresent()) {
             throw new IllegalArgumentException(spec().qualifiedName()
                     + " does not work through --url; run it as a member, with --seeds or --discovery");
@@ -19,7 +21,7 @@ abstract class MemberCommand extends ClusterCommand {
     }
 
     @Override
-    final Report run(ClusterClient cluster) {
+    protected final Report run(ClusterClient cluster) {
         MemberEndpoint member = cluster.member().orElseThrow();
         if (needsHistory()) {
             cluster.awaitHistory();

@@ -5,15 +5,16 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 
 /** A moment of the past as users write it: {@code 42}, {@code release-7}, {@code 2026-12-24T18:00:00Z}, {@code 30m ago}. */
-final class PastMoment {
-    static final String SYNTAX = "a revision (42), a label (release-7), a time (2026-12-24T18:00:00Z) or \"30m ago\"";
+public final class PastMoment {
+    public static final String SYNTAX =
+            "a revision (42), a label (release-7), a time (2026-12-24T18:00:00Z) or \"30m ago\"";
 
     private static final String AGO = " ago";
 
     private PastMoment() {}
 
     /** Returns it as the API takes it, which knows no "ago". */
-    static String fixed(String text) {
+    public static String fixed(String text) {
         return text.endsWith(AGO)
                 ? Instant.now()
                         .minus(DurationConverter.parse(text.substring(0, text.length() - AGO.length())))
@@ -22,7 +23,7 @@ final class PastMoment {
     }
 
     /** @throws IllegalArgumentException if it is no time */
-    static Instant instant(String text) {
+    public static Instant instant(String text) {
         try {
             return OffsetDateTime.parse(text).toInstant();
         } catch (DateTimeException e) {

@@ -6,16 +6,16 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** Any command of the program; {@code call} returns its exit code. Used once. */
-abstract class ProgramCommand implements Callable<Integer> {
+public abstract class ProgramCommand implements Callable<Integer> {
 
     @Spec
     private @Nullable CommandSpec spec;
 
-    final ConfabCommand program() {
+    protected final ConfabCommand program() {
         return (ConfabCommand) spec().root().userObject();
     }
 
-    final CommandSpec spec() {
+    protected final CommandSpec spec() {
         if (spec == null) {
             throw new IllegalStateException("a command must be part of the program");
         }

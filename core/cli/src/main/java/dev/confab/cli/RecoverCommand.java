@@ -3,6 +3,8 @@ package dev.confab.cli;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.Recovery;
+import dev.confab.cli.access.GrantTexts;
+import dev.confab.cli.write.Approval;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.history.HistoryOptions;
 import dev.confab.internal.json.Json;

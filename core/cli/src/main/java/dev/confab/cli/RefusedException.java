@@ -1,11 +1,11 @@
 package dev.confab.cli;
 
 /** The command cannot do what was asked, or a person did not agree; nothing was written. */
-final class RefusedException extends RuntimeException {
+public final class RefusedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    RefusedException(String message) {
+    public RefusedException(String message) {
         super(message);
     }
 }

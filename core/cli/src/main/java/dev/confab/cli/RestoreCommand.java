@@ -2,6 +2,7 @@ package dev.confab.cli;
 
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.cli.access.GrantTexts;
 import dev.confab.internal.json.Json;
 import dev.confab.runtime.Restored;
 import java.nio.file.Files;

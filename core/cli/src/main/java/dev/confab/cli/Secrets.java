@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Which values of a namespace a command hides if it prints them among others. */
-enum Secrets {
+public enum Secrets {
 
     /** Those that look like secrets. */
     GUESSED,
@@ -19,34 +19,34 @@ enum Secrets {
     /** What text output has in place of a value that the command cannot decrypt. */
     static final String SEALED = "<sealed>";
 
-    static Secrets of(boolean isSealed) {
+    public static Secrets of(boolean isSealed) {
         return isSealed ? ALL : GUESSED;
     }
 
     /** Whether the value is ciphertext. */
-    boolean isSealed(String value) {
+    public boolean isSealed(String value) {
         return this == ALL && PublicSealKey.idOf(value).isPresent();
     }
 
     /** The value as text output shows it. */
-    String shown(String key, String value) {
+    public String shown(String key, String value) {
         if (this == GUESSED) {
             return Passwords.shown(key, value);
         }
         return isSealed(value) ? SEALED : Passwords.HIDDEN;
     }
 
-    boolean isHiddenInJson(String key) {
+    public boolean isHiddenInJson(String key) {
         return this == ALL || SecretNames.isSecret(key);
     }
 
     /** The value as JSON output has it. Scripts know only one placeholder, so ciphertext has that too. */
-    String inJson(String key, String value) {
+    public String inJson(String key, String value) {
         return isHiddenInJson(key) ? Passwords.HIDDEN : value;
     }
 
     /** Returns the member {@code value} without passwords, and {@code hidden} if it is not the whole value. */
-    Map<String, Object> value(String key, String value) {
+    public Map<String, Object> value(String key, String value) {
         String shown = this == ALL ? Passwords.HIDDEN : shown(key, value);
         return Json.object(
                 "value", shown,
@@ -55,7 +55,7 @@ enum Secrets {
     }
 
     /** What became of a key, as one object. */
-    Map<String, Object> change(String key, Optional<String> before, Optional<String> after) {
+    public Map<String, Object> change(String key, Optional<String> before, Optional<String> after) {
         return Json.object(
                 "key",
                 key,
@@ -70,12 +70,12 @@ enum Secrets {
     }
 
     /** What became of a key, in words: {@code timeout: 300ms -> 500ms}. */
-    String sentence(String key, Optional<String> before, Optional<String> after) {
+    public String sentence(String key, Optional<String> before, Optional<String> after) {
         return plainSentence(key, before.map(value -> shown(key, value)), after.map(value -> shown(key, value)));
     }
 
     /** As {@link #sentence}, for texts that may be shown. */
-    static String plainSentence(String key, Optional<String> before, Optional<String> after) {
+    public static String plainSentence(String key, Optional<String> before, Optional<String> after) {
         return key + ": " + before.map(value -> value + " -> ").orElse("") + after.orElse("(removed)");
     }
 }

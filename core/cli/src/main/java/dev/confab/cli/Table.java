@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Rows of texts in columns, as a terminal shows them. Not thread-safe. */
-final class Table {
+public final class Table {
 
     /** Longer cells are cut off; {@code --json} has the whole. */
     static final int CELL_MAX = 100;
@@ -14,12 +14,12 @@ final class Table {
     private final List<List<String>> rows = new ArrayList<>();
     private final int[] widths;
 
-    Table(String... titles) {
+    public Table(String... titles) {
         widths = new int[titles.length];
         row((Object[]) titles);
     }
 
-    Table row(Object... cells) {
+    public Table row(Object... cells) {
         List<String> row = Arrays.stream(cells)
                 .map(cell -> shorten(Escapes.cell(String.valueOf(cell))))
                 .toList();

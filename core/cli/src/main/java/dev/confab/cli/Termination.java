@@ -5,13 +5,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Until it is closed, SIGTERM, SIGHUP and Ctrl-C interrupt the thread that made it, and the process waits for that thread to clean up. */
-final class Termination implements AutoCloseable {
+public final class Termination implements AutoCloseable {
 
     private final CountDownLatch cleanedUp = new CountDownLatch(1);
     private final Thread hook;
 
     /** @param then the last thing that the process does after a signal, if the thread has cleaned up within that time */
-    Termination(Duration atMost, Runnable then) {
+    public Termination(Duration atMost, Runnable then) {
         Thread command = Thread.currentThread();
         this.hook = new Thread(
                 () -> {

@@ -16,7 +16,7 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a file or standard input, and stops soon after the limit for what it holds. */
-final class TextInput {
+public final class TextInput {
 
     private static final Path STANDARD_INPUT = Path.of("-");
     private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -32,7 +32,7 @@ final class TextInput {
      * @param requireSize is told the least size in bytes as a large value is read, and throws if the cluster allows no such value
      * @throws IllegalArgumentException if the file is not UTF-8
      */
-    static String value(Path file, InputStream in, IntConsumer requireSize) {
+    public static String value(Path file, InputStream in, IntConsumer requireSize) {
         int sizeMax = Math.toIntExact(Limit.VALUE_BYTES.byDefault()) + DROPPED_BYTES_MAX;
         String text = decode(read(file, in, sizeMax, size -> requireSize.accept(size - DROPPED_BYTES_MAX)), file);
         return withoutLineBreak(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
@@ -43,7 +43,7 @@ final class TextInput {
      *
      * @throws RefusedException if it has more than {@link FormatLimits#fileBytesMax}
      */
-    static byte[] bytes(@Nullable Path file, InputStream in) {
+    public static byte[] bytes(@Nullable Path file, InputStream in) {
         Path source = file == null ? STANDARD_INPUT : file;
         int sizeMax = FormatLimits.DEFAULTS.fileBytesMax();
         return read(source, in, sizeMax, size -> {
@@ -53,7 +53,7 @@ final class TextInput {
     }
 
     /** Returns the given format, or else that of the file's ending. */
-    static ConfigFormat format(Path file, @Nullable ConfigFormat given) {
+    public static ConfigFormat format(Path file, @Nullable ConfigFormat given) {
         try {
             return given == null ? ConfigFormat.of(file) : given;
         } catch (IllegalArgumentException e) {
@@ -62,11 +62,11 @@ final class TextInput {
         }
     }
 
-    static boolean isStandardInput(Path file) {
+    public static boolean isStandardInput(Path file) {
         return file.equals(STANDARD_INPUT);
     }
 
-    static String name(Path file) {
+    public static String name(Path file) {
         return isStandardInput(file) ? "standard input" : file.toString();
     }
 

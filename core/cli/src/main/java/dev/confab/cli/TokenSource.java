@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Finds the user's token. One that is set but unusable is an error, so that a command never writes with its certificate instead. */
-final class TokenSource {
+public final class TokenSource {
 
     /** The longest token, and room for white space and {@code Bearer}. */
     static final int FILE_BYTES_MAX = Credential.TOKEN_CHARS_MAX + 1024;
@@ -45,7 +45,7 @@ final class TokenSource {
     }
 
     /** As {@link #find}, for a URL, which always needs one. */
-    static Credential require(ConnectionSettings settings) {
+    public static Credential require(ConnectionSettings settings) {
         return readForUrl(settings)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "--url needs a token: give --token-file FILE, CONFAB_TOKEN or --token-command COMMAND"));
@@ -61,7 +61,7 @@ final class TokenSource {
     }
 
     /** Whether the token comes from a command, which may print another if it is run again. */
-    static boolean isCommand(ConnectionSettings settings) {
+    public static boolean isCommand(ConnectionSettings settings) {
         return settings.firstGiven("token", FILE, COMMAND).contains(COMMAND);
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.access.Right;
+import dev.confab.cli.access.GrantTexts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package dev.confab.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.cli.node.StatusReport;
 import dev.confab.internal.json.Json;
 import java.time.Duration;
 import java.time.Instant;

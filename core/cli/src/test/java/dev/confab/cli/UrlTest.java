@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.HttpEndpoint;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.internal.http.Response;
 import dev.confab.model.Token;

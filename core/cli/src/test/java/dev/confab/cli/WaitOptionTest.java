@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.ConfigMap;
 import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.cli.write.AdoptionReport;
 import dev.confab.internal.api.message.NodeMessages.AdoptionView;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.settings.Setting;

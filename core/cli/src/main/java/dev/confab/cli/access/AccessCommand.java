@@ -1,0 +1,50 @@
+package dev.confab.cli.access;
+
+import dev.confab.access.AccessMode;
+import dev.confab.access.Grant;
+import dev.confab.cli.Report;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.message.AccessMessages.AccessView;
+import dev.confab.internal.json.Json;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        description = "Lists who may change what, and whether that is enforced. Changes both.",
+        subcommands = {
+            AccessGrantCommand.class,
+            AccessRevokeCommand.class,
+            AccessExplainCommand.class,
+            AccessWhoamiCommand.class,
+            AccessDenialsCommand.class,
+            AccessModeCommand.Observe.class,
+            AccessModeCommand.Enforce.class,
+            AccessModeCommand.Off.class
+        },
+        footer = {"", "Example:", "  confab access --in prod/acme"})
+public final class AccessCommand extends PermissionCommand {
+
+    /** An option, not an argument, so that a mistyped subcommand fails. */
+    @Option(names = "--in", paramLabel = "PATH", description = "Only the grants that apply in or below this namespace.")
+    private String path = Grant.EVERYTHING;
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        GrantScope.warnIfUnknown(cluster, program(), path);
+        AccessView access = cluster.access();
+        AccessMode mode = access.mode();
+        List<Grant> grants = access.grants().stream()
+                .filter(grant ->
+                        GrantScope.covers(path, grant.namespace()) || GrantScope.covers(grant.namespace(), path))
+                .toList();
+        return Report.done(
+                GrantTexts.line(mode) + "\n" + GrantTexts.table(grants),
+                Json.object("mode", GrantTexts.name(mode), "grants", grants));
+    }
+
+    @Override
+    protected boolean isWriting() {
+        return false;
+    }
+}

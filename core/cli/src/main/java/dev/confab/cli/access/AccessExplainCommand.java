@@ -1,0 +1,64 @@
+package dev.confab.cli.access;
+
+import dev.confab.cli.ConfabCommand;
+import dev.confab.cli.Report;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.message.AccessMessages.PermissionView;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.text.Escapes;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "explain",
+        customSynopsis = "confab access explain [OPTIONS] PRINCIPAL (NAMESPACE | --everything)",
+        description = "Shows what a principal may do in a namespace, and by which grants.",
+        footer = {"", "Example:", "  confab access explain user:bob prod/acme/orders"})
+final class AccessExplainCommand extends PermissionCommand {
+
+    @Parameters(index = "0", paramLabel = "PRINCIPAL", description = AccessGrantCommand.PRINCIPAL)
+    private String principal = "";
+
+    @Parameters(index = "1..*", paramLabel = "NAMESPACE", hideParamSyntax = true)
+    private List<String> arguments = List.of();
+
+    @Mixin
+    private GrantScope scope = new GrantScope();
+
+    @Override
+    protected List<String> namespaces() {
+        return List.of(); // it may have keys only below it
+    }
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        PermissionView permission = cluster.permission(principal, scope.of(arguments));
+        GrantScope.warnIfUnknown(cluster, program(), permission.namespace());
+        warnIfVotersAreUnknown(cluster, program(), principal);
+        return Report.done(
+                permission
+                        .toPermission()
+                        .toString()
+                        .lines()
+                        .map(line -> Escapes.line(line) + "\n")
+                        .collect(Collectors.joining()),
+                Json.copyOf(permission).with("principal", principal).with("mode", GrantTexts.name(permission.mode())));
+    }
+
+    static void warnIfVotersAreUnknown(ClusterClient cluster, ConfabCommand program, String principal) {
+        if (principal.startsWith("cert:")
+                && cluster.member().isPresent()
+                && program.settings().voters().isEmpty()) {
+            program.warn("without --tls-voters it is unknown whether " + principal
+                    + " is a voter's certificate, which administers everything");
+        }
+    }
+
+    @Override
+    protected boolean isWriting() {
+        return false;
+    }
+}

@@ -1,0 +1,93 @@
+package dev.confab.cli.access;
+
+import dev.confab.access.AccessMode;
+import dev.confab.cli.Report;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.write.Approval;
+import dev.confab.cli.write.WriteOptions;
+import dev.confab.internal.api.message.AccessMessages.DenialView;
+import dev.confab.internal.api.message.WriteMessages.WriteView;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.Members;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The commands that set what the voters do with a write that no grant allows. */
+abstract class AccessModeCommand extends PermissionCommand {
+
+    @Mixin
+    private WriteOptions writeOptions = new WriteOptions();
+
+    private final AccessMode mode;
+
+    AccessModeCommand(AccessMode mode) {
+        this.mode = mode;
+    }
+
+    /** Asks the user if that is needed, and returns the JSON of what was shown. */
+    Members confirm(ClusterClient cluster, AccessMode before) {
+        return Json.object();
+    }
+
+    @Override
+    protected final Report run(ClusterClient cluster) {
+        AccessMode before = cluster.access().mode();
+        Members shown = confirm(cluster, before);
+        ApiRequest write = writeOptions.addTo(ApiRequest.of("PUT", "access").with("mode", mode));
+        Report changed = Report.of(cluster.send(write, WriteView.class)).with("", shown);
+        if (before == AccessMode.ENFORCING && mode != before) {
+            program().warn("grants were enforced until now; confab access enforce brings that back");
+        }
+        return changed.with(
+                GrantTexts.line(mode), Json.object("mode", GrantTexts.name(mode), "before", GrantTexts.name(before)));
+    }
+
+    @Command(name = "observe", description = "Allows everything, and counts what would be denied.")
+    static final class Observe extends AccessModeCommand {
+        Observe() {
+            super(AccessMode.OBSERVING);
+        }
+    }
+
+    @Command(name = "off", description = "Allows everything. The grants are kept.")
+    static final class Off extends AccessModeCommand {
+        Off() {
+            super(AccessMode.OFF);
+        }
+    }
+
+    @Command(name = "enforce", description = "Denies what no grant allows, after it showed what that would have hit.")
+    static final class Enforce extends AccessModeCommand {
+
+        @Mixin
+        private Approval approval = new Approval();
+
+        Enforce() {
+            super(AccessMode.ENFORCING);
+        }
+
+        /** Shows what was observed and still has no grant. */
+        @Override
+        Members confirm(ClusterClient cluster, AccessMode before) {
+            if (before == AccessMode.ENFORCING) {
+                return new DenialReport(List.of()).json();
+            }
+            DenialReport open =
+                    DenialReport.ask(cluster, one -> !one.enforced() && one.now() != DenialView.Now.GRANTED);
+            if (!open.denials().isEmpty()) {
+                program().complain("these writes were observed, and may be denied from now on:\n" + open.text());
+            }
+            if (before == AccessMode.OFF) {
+                program().warn("access is off, so it is unknown who lacks a grant; confab access observe finds out");
+            } else {
+                program()
+                        .complain((open.denials().isEmpty() ? "no observed write lacks a grant; " : "")
+                                + DenialReport.SINCE);
+            }
+            approval.confirm(program().console(), "this denies every write without a grant", "Enforce grants?");
+            return open.json();
+        }
+    }
+}

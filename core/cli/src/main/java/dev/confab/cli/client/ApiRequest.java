@@ -1,0 +1,110 @@
+package dev.confab.cli.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.confab.internal.json.Json;
+import dev.confab.model.Condition;
+import java.net.URLEncoder;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A request for an operation of the API. Immutable. */
+public record ApiRequest(
+        String method, String path, List<String> query, Map<String, String> headers, Optional<Record> body) {
+    /** Takes the path below {@code /v1}, and then the names in it, which are escaped. */
+    public static ApiRequest of(String method, String operation, String... names) {
+        String path = Stream.of(names)
+                .map(name -> "/" + segment(name))
+                .collect(Collectors.joining("", "/v1/" + operation, ""));
+        return new ApiRequest(method, path, List.of(), Map.of(), Optional.empty());
+    }
+
+    public static ApiRequest get(String operation, String... names) {
+        return of("GET", operation, names);
+    }
+
+    /** As {@link #of}, with a namespace first. Some proxies reject {@code %2F}, so its slashes are escaped only if a segment is blank or dots. */
+    public static ApiRequest inNamespace(String method, String operation, String namespace, String... names) {
+        var unused = new Condition.Unchanged(namespace, 0); // refuses a bad name in the words of the library
+        List<String> segments = List.of(namespace.split("/", -1));
+        boolean isPlain = segments.stream().noneMatch(segment -> segment.matches("\\s*|\\.\\.?"));
+        return of(
+                method,
+                operation,
+                Stream.concat(isPlain ? segments.stream() : Stream.of(namespace), Stream.of(names))
+                        .toArray(String[]::new));
+    }
+
+    public static ApiRequest grant(String method, String principal, String namespace) {
+        return of(method, "grants").withText("principal", principal).withText("namespace", namespace);
+    }
+
+    /** Returns this with a parameter; none for null, false or the empty text. */
+    public ApiRequest with(String name, @Nullable Object value) {
+        return value == null || value.equals(false) || value.equals("") ? this : withText(name, value.toString());
+    }
+
+    /** Returns this with a parameter, which may be empty; none for null. */
+    public ApiRequest withText(String name, @Nullable String value) {
+        return value == null
+                ? this
+                : new ApiRequest(
+                        method,
+                        path,
+                        Stream.concat(query.stream(), Stream.of(name + "=" + escaped(value)))
+                                .toList(),
+                        headers,
+                        body);
+    }
+
+    ApiRequest withHeader(String name, String value) {
+        Map<String, String> more = new HashMap<>(headers);
+        more.put(name, value);
+        return new ApiRequest(method, path, query, more, body);
+    }
+
+    /** Returns this write, to be made only if its namespaces have not changed since that position. */
+    public ApiRequest ifUnchangedSince(String position) {
+        return withHeader("if-match", '"' + position + '"');
+    }
+
+    public ApiRequest withBody(Record content) {
+        return new ApiRequest(method, path, query, headers, Optional.of(content));
+    }
+
+    /** Whether it may change something. */
+    boolean isWrite() {
+        return !method.equals("GET") && !path.equals("/v1/searches") && !query.contains("dryRun=true");
+    }
+
+    /** Path and query. */
+    String target() {
+        return path + (query.isEmpty() ? "" : "?" + String.join("&", query));
+    }
+
+    byte[] bytes() {
+        return body.isEmpty() ? new byte[0] : Json.write(body.get()).getBytes(UTF_8);
+    }
+
+    private static String segment(String name) {
+        if (name.isEmpty()) {
+            throw new IllegalArgumentException("a name must not be empty");
+        }
+        return name.matches("\\.\\.?") ? name.replace(".", "%2E") : escaped(name);
+    }
+
+    private static String escaped(String text) {
+        return URLEncoder.encode(text, UTF_8).replace("+", "%20");
+    }
+
+    /** Without the body, which has values. */
+    @Override
+    public String toString() {
+        return method + " " + path;
+    }
+}

@@ -1,0 +1,299 @@
+package dev.confab.cli.client;
+
+import dev.confab.cli.ConfabCommand;
+import dev.confab.cli.Failure;
+import dev.confab.cli.access.GrantScope;
+import dev.confab.cli.write.Written;
+import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.AccessMessages.AccessView;
+import dev.confab.internal.api.message.AccessMessages.PermissionView;
+import dev.confab.internal.api.message.AccessMessages.SealList;
+import dev.confab.internal.api.message.HistoryMessages.LabelsView;
+import dev.confab.internal.api.message.NodeMessages.HeadView;
+import dev.confab.internal.api.message.RolloutMessages.EvidenceView;
+import dev.confab.internal.api.message.RolloutMessages.RolloutList;
+import dev.confab.internal.api.message.RolloutMessages.RolloutView;
+import dev.confab.internal.api.message.ValueMessages.Contents;
+import dev.confab.internal.api.message.ValueMessages.NamespacePage;
+import dev.confab.internal.api.message.ValueMessages.NamespaceView;
+import dev.confab.internal.api.message.ValueMessages.PendingList;
+import dev.confab.internal.api.message.ValueMessages.PendingView;
+import dev.confab.internal.api.message.ValueMessages.SchemaView;
+import dev.confab.internal.api.message.WriteMessages.DryRunView;
+import dev.confab.internal.api.message.WriteMessages.WriteView;
+import dev.confab.internal.http.Response;
+import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.write.ClientSealing;
+import dev.confab.sealing.PublicSealKey;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A cluster as the commands see it: the operations of the API, and what several commands ask of them. Confined to the command's thread. */
+public final class ClusterClient {
+    /** The size of the pages in which long lists are read. */
+    public static final int PAGE_BYTES = 1 << 20;
+
+    private final Endpoint endpoint;
+    private final ConfabCommand program;
+    private @Nullable Map<String, PublicSealKey> seals;
+    private boolean hasSaidThatKeysNeedAMember;
+
+    /**
+     * The new values as they are sent, without the removals.
+     *
+     * @param refusal what their plaintext breaks, which the node cannot see
+     */
+    public record Outgoing(Map<String, String> values, Optional<Problem> refusal) {
+        /** Throws the refusal, unless the values are only for a dry run, which reports it. */
+        public Map<String, String> checked(boolean isDryRun) {
+            if (refusal.isPresent() && !isDryRun) {
+                throw refusal.get();
+            }
+            return values;
+        }
+    }
+
+    public ClusterClient(Endpoint endpoint, ConfabCommand program) {
+        this.endpoint = endpoint;
+        this.program = program;
+    }
+
+    /** The command's own node; empty if it goes through a URL. */
+    public Optional<MemberEndpoint> member() {
+        return endpoint instanceof MemberEndpoint member ? Optional.of(member) : Optional.empty();
+    }
+
+    /** Returns the answer, or throws it if it is a {@link Problem}. */
+    public Response exchange(ApiRequest request) {
+        return checked(endpoint.send(request));
+    }
+
+    /** As {@link #send}; empty if the node's release does not have the route. */
+    public <T extends Record> Optional<T> sendIfKnown(ApiRequest request, Class<T> answer) {
+        Response response = endpoint.send(request);
+        boolean isUnknown = response.status() == 404 && !response.headers().containsKey(Problem.API_LEVEL);
+        return isUnknown
+                ? Optional.empty()
+                : Optional.of(JsonObject.parse(checked(response).text()).as(answer));
+    }
+
+    private Response checked(Response response) {
+        if (response.status() >= 400) {
+            throw explained(Problem.read(JsonObject.parse(response.text())));
+        }
+        return response;
+    }
+
+    public <T extends Record> T send(ApiRequest request, Class<T> answer) {
+        return JsonObject.parse(exchange(request).text()).as(answer);
+    }
+
+    /** As {@link #send}; empty if there is no such thing. */
+    public <T extends Record> Optional<T> find(ApiRequest request, Class<T> answer) {
+        try {
+            return Optional.of(send(request, answer));
+        } catch (Problem e) {
+            if (e.type() != Problem.Type.NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Makes a write in those namespaces. A conflict is an outcome. */
+    public Written write(ApiRequest request, Collection<String> namespaces) {
+        try {
+            return new Written(namespaces, send(request, WriteView.class));
+        } catch (Problem e) {
+            if (!Written.isConflict(e)) {
+                throw e;
+            }
+            return Written.conflict(
+                    this, namespaces, e.details(Problem.Conflict.class).revision());
+        }
+    }
+
+    public DryRunView dryRun(ApiRequest write) {
+        DryRunView answer = send(write.with("dryRun", true), DryRunView.class);
+        answer.refusal().map(Problem::read).ifPresent(this::explained);
+        return answer;
+    }
+
+    private Problem explained(Problem problem) {
+        if (member().isEmpty() && Failure.needsKey(problem) && !hasSaidThatKeysNeedAMember) {
+            hasSaidThatKeysNeedAMember = true;
+            program.warn(
+                    "this needs stored values decrypted, which the HTTP API never does; --key-file helps only as a member, with --seeds");
+        }
+        return problem;
+    }
+
+    /** Waits until the node has all that was committed; throws a {@link Problem} without a leader. */
+    public void sync() {
+        send(ApiRequest.get("head").with("sync", true), HeadView.class);
+    }
+
+    public List<RolloutView> rollouts() {
+        return send(ApiRequest.get("rollouts"), RolloutList.class).rollouts();
+    }
+
+    public List<RolloutView> openRollouts() {
+        return send(ApiRequest.get("rollouts").with("open", true), RolloutList.class)
+                .rollouts();
+    }
+
+    public RolloutView rollout(String id) {
+        return send(ApiRequest.get("rollouts", id), RolloutView.class);
+    }
+
+    public EvidenceView evidence(String id) {
+        return send(ApiRequest.get("rollouts", id, "evidence"), EvidenceView.class);
+    }
+
+    public LabelsView labels(String namespace) {
+        return send(ApiRequest.inNamespace("GET", "labels", namespace), LabelsView.class);
+    }
+
+    public List<PendingView> pending() {
+        return send(ApiRequest.get("pending"), PendingList.class).pending();
+    }
+
+    /** The temporary values, each with its {@code namespace} and {@code key}. */
+    public Stream<PendingView> temporaryValues() {
+        return pending().stream().filter(pending -> pending.key().isPresent());
+    }
+
+    public SchemaView schema(String namespace) {
+        return send(ApiRequest.inNamespace("GET", "schemas", namespace), SchemaView.class);
+    }
+
+    public AccessView access() {
+        return send(ApiRequest.get("access"), AccessView.class);
+    }
+
+    public PermissionView permission(String principal, String namespace) {
+        return send(ApiRequest.grant("GET", principal, namespace), PermissionView.class);
+    }
+
+    /** How many namespaces at or below the prefix the user may read. */
+    public int countNamespaces(String prefix) {
+        return send(ApiRequest.get("namespaces").withText("in", prefix), NamespacePage.class)
+                .namespaces()
+                .size();
+    }
+
+    public HeadView head() {
+        return send(ApiRequest.get("head"), HeadView.class);
+    }
+
+    /** Whether the namespace has had no key so far. If the user may not read it, the command's own request will say so. */
+    public boolean isUnknown(String namespace) {
+        Response response = endpoint.send(
+                ApiRequest.inNamespace("GET", "namespaces", namespace).withHeader("if-none-match", "*"));
+        return response.status() == 404;
+    }
+
+    /**
+     * Passes on the namespaces that the user may read, in pages.
+     *
+     * @param path null for all, else only those at or below it
+     */
+    public void forEachNamespace(@Nullable String path, BiConsumer<String, Contents> action) {
+        Optional<String> after = Optional.of("");
+        while (after.isPresent()) {
+            NamespacePage page = send(
+                    ApiRequest.get("namespaces")
+                            .with("contents", true)
+                            .withText("in", path)
+                            .with("after", after.get()),
+                    NamespacePage.class);
+            page.namespaces().forEach(each -> action.accept(each.namespace(), each.contents()));
+            after = page.next();
+        }
+    }
+
+    /** The stored values of a namespace, sorted; none if it is unknown. */
+    public NavigableMap<String, String> values(String namespace) {
+        return find(ApiRequest.inNamespace("GET", "namespaces", namespace), NamespaceView.class)
+                .map(answer -> new TreeMap<>(answer.values()))
+                .orElseGet(TreeMap::new);
+    }
+
+    /** Waits for the history from before the node joined, and warns if some of it is missing. */
+    public void awaitHistory() {
+        if (!send(
+                        ApiRequest.get("head")
+                                .with("history", true)
+                                .with(
+                                        "timeout",
+                                        member().isPresent() ? program.timeout().toMillis() + "ms" : null),
+                        HeadView.class)
+                .history()
+                .orElse(false)) {
+            program.warn("the older history did not arrive in time and may be missing; try a longer --timeout");
+        }
+    }
+
+    /** The sealed prefixes with their keys, as they were when this was first asked. */
+    public Map<String, PublicSealKey> seals() {
+        if (seals == null) {
+            seals = send(ApiRequest.get("sealing"), SealList.class).prefixes().stream()
+                    .collect(Collectors.toMap(
+                            seal -> seal.prefix(),
+                            seal -> PublicSealKey.raw(Base64.getDecoder().decode(seal.publicKey())),
+                            (first, same) -> first,
+                            TreeMap::new));
+        }
+        return seals;
+    }
+
+    /** Empty if the namespace is under no sealed prefix. */
+    public Optional<PublicSealKey> sealKey(String namespace) {
+        return seals().entrySet().stream()
+                .filter(seal -> GrantScope.covers(seal.getKey(), namespace))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
+    /**
+     * Returns the texts to write for those values. The plaintext of a sealed namespace never leaves this process: a member's node encrypts it, and
+     * otherwise this does.
+     *
+     * @param isReplacing whether the write removes all other keys
+     */
+    public Outgoing sealIfNeeded(
+            String namespace, Map<String, ? extends @Nullable String> values, boolean isReplacing) {
+        Optional<PublicSealKey> key = member().isPresent() ? Optional.empty() : sealKey(namespace);
+        if (key.isEmpty()) {
+            return new Outgoing(withoutNulls(values), Optional.empty());
+        }
+        ClientSealing sealing = sealing(namespace);
+        return new Outgoing(
+                withoutNulls(sealing.seal(key.get(), values)),
+                sealing.refusal(values, isReplacing).map(Problem::of));
+    }
+
+    /** Returns a checker of the namespace's plaintext, with the user's keys. */
+    public ClientSealing sealing(String namespace) {
+        return new ClientSealing(
+                namespace,
+                values(namespace),
+                schema(namespace).rules(),
+                program.keyFiles().keys().values());
+    }
+
+    private static Map<String, String> withoutNulls(Map<String, ? extends @Nullable String> values) {
+        Map<String, String> kept = new TreeMap<>();
+        values.forEach((key, value) -> kept.compute(key, (same, none) -> value));
+        return kept;
+    }
+}

@@ -1,0 +1,205 @@
+package dev.confab.cli.client;
+
+import dev.confab.access.Credential;
+import dev.confab.cli.ConnectionSettings;
+import dev.confab.cli.ListenAddress;
+import dev.confab.cli.RefusedException;
+import dev.confab.cli.TokenSource;
+import dev.confab.internal.api.ApiLimits;
+import dev.confab.internal.api.Problem;
+import dev.confab.internal.http.Response;
+import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.MissingCode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/** A node that serves the HTTP API. It sends the last position that it saw as {@code atLeast}, since a load balancer may choose another node. */
+public final class HttpEndpoint implements Endpoint {
+
+    /** How much longer than its timeout an answer may take: the longest wait of a command, and the way back. */
+    private static final Duration MARGIN = Duration.ofSeconds(30);
+
+    private final String url;
+    private final Duration timeout;
+    private final ConnectionSettings settings;
+    private final HttpClient client;
+    private Credential credential;
+    private @Nullable String position;
+
+    /** @throws IllegalArgumentException if the settings are not enough, or the token would cross a network in the clear */
+    public HttpEndpoint(String url, ConnectionSettings settings, Duration timeout) {
+        this.url = checked(url, settings);
+        this.timeout = timeout.compareTo(ApiLimits.TIMEOUT_MAX) > 0 ? ApiLimits.TIMEOUT_MAX : timeout;
+        this.settings = settings;
+        this.credential = TokenSource.require(settings);
+        HttpClient.Builder builder =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout);
+        settings.find("url-authority").ifPresent(file -> builder.sslContext(trusting(Path.of(file))));
+        this.client = builder.build();
+    }
+
+    @Override
+    public Response send(ApiRequest request) {
+        ApiRequest whole = request.with("timeout", timeout.toMillis() + "ms")
+                .with("atLeast", request.path().startsWith("/v1/changes/") ? null : position);
+        HttpResponse<byte[]> answer = exchange(whole);
+        if (answer.statusCode() == 401 && TokenSource.isCommand(settings)) { // nothing was done, so it can be repeated
+            credential = TokenSource.require(settings);
+            answer = exchange(whole);
+        }
+        Optional<String> reached = answer.headers().firstValue("Confab-Position");
+        if (reached.isEmpty()
+                && !answer.headers().firstValue("Content-Type").orElse("").startsWith(Problem.CONTENT_TYPE)) {
+            throw foreign(request, answer);
+        }
+        position = reached.orElse(position);
+        Map<String, String> headers = new HashMap<>();
+        for (String name : List.of("Confab-Connection", Problem.API_LEVEL)) {
+            answer.headers().firstValue(name).ifPresent(value -> headers.put(name, value));
+        }
+        return new Response(answer.statusCode(), headers, answer.body());
+    }
+
+    private HttpResponse<byte[]> exchange(ApiRequest request) {
+        HttpRequest.Builder http = HttpRequest.newBuilder(URI.create(url + request.target()))
+                .header("Authorization", "Bearer " + credential.token())
+                .header("Content-Type", Response.JSON)
+                .method(
+                        request.method(),
+                        request.body().isEmpty()
+                                ? HttpRequest.BodyPublishers.noBody()
+                                : HttpRequest.BodyPublishers.ofByteArray(request.bytes()));
+        request.headers().forEach(http::header);
+        CompletableFuture<HttpResponse<byte[]>> answer =
+                client.sendAsync(http.build(), HttpResponse.BodyHandlers.ofByteArray());
+        Duration atMost = request.path().equals("/v1/head") ? timeout.plusSeconds(2) : timeout.plus(MARGIN);
+        try {
+            return answer.get(atMost.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            throw unanswered(request, Objects.requireNonNullElse(e.getCause(), e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw lost(request, "the command was interrupted");
+        }
+    }
+
+    private RuntimeException unanswered(ApiRequest request, Throwable cause) {
+        if (cause instanceof SSLHandshakeException) {
+            return new RefusedException("TLS with " + url + " failed: "
+                    + MissingCode.explain(cause)
+                            .orElse(cause.getMessage() + "; " + tlsAdvice(String.valueOf(cause.getMessage()))));
+        } else if (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException) {
+            return new Problem(
+                    Problem.Type.UNAVAILABLE,
+                    "cannot connect to " + url + "; check the address, and that the node or the forwarded port runs");
+        }
+        String why = cause instanceof TimeoutException ? "it took too long" : String.valueOf(cause.getMessage());
+        return lost(
+                request,
+                url + " did not answer (" + why + ")"
+                        + (position == null
+                                ? "; check that this is the port of the HTTP API, and whether it has TLS"
+                                : ""));
+    }
+
+    private static String tlsAdvice(String message) {
+        if (message.contains("subject alternative") || message.contains("No name matching")) {
+            return "its certificate must name the host of --url, so for a forwarded port also localhost";
+        }
+        return message.contains("PKIX")
+                ? "give the authority of its certificate with --url-authority"
+                : "if that port has no TLS, use http://";
+    }
+
+    /** A proxy that answers in place of the node may have passed the request on. */
+    private RuntimeException foreign(ApiRequest request, HttpResponse<byte[]> answer) {
+        String said = url + " answered with status " + answer.statusCode()
+                + answer.headers()
+                        .firstValue("Location")
+                        .map(to -> " and points to " + Escapes.line(to))
+                        .orElse("") + ", which is not an answer of Confab's HTTP API";
+        return answer.statusCode() >= 500
+                ? lost(request, said)
+                : new RefusedException(said
+                        + (answer.statusCode() == 413
+                                ? "; let the proxy take larger bodies"
+                                : "; check the address, and the proxy if there is one"));
+    }
+
+    private static Problem lost(ApiRequest request, String what) {
+        return request.isWrite()
+                ? new Problem(
+                        Problem.Type.OUTCOME_UNKNOWN,
+                        what + "; the write may or may not have been made, so read before you repeat it")
+                : new Problem(Problem.Type.UNAVAILABLE, what);
+    }
+
+    private static String checked(String url, ConnectionSettings settings) {
+        Matcher parts = Pattern.compile("(?i)(https?)://(\\[[\\w:.]+]|[a-z0-9.-]+)(:\\d{1,5})?(/[\\w.~%/:-]*)?")
+                .matcher(url.strip());
+        if (!parts.matches()) { // it may have a password, so it is not quoted
+            throw new IllegalArgumentException(
+                    "--url must be like https://confab.example:7602, without a user or a query");
+        }
+        boolean isInsecure = settings.find("insecure").filter("true"::equals).isPresent();
+        if (parts.group(1).equalsIgnoreCase("http")
+                && !isInsecure
+                && !ListenAddress.isLoopback(parts.group(2) + ":0")) {
+            throw new IllegalArgumentException(
+                    "--url is beyond this machine, so the token needs https://; or --insecure if the network is trusted");
+        }
+        return url.strip().replaceFirst("(/v1)?/*$", "");
+    }
+
+    private static SSLContext trusting(Path pem) {
+        try (InputStream in = Files.newInputStream(pem)) {
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(null, null);
+            for (Certificate certificate :
+                    CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+                store.setCertificateEntry(Integer.toString(store.size()), certificate);
+            }
+            if (store.size() == 0) {
+                throw new IOException("it is empty");
+            }
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(store);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context;
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalArgumentException(
+                    MissingCode.explain(e)
+                            .orElse("--url-authority must be a PEM file of certificates, was " + pem + " (" + e + ")"),
+                    e);
+        }
+    }
+}

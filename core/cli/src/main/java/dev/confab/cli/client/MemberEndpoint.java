@@ -1,0 +1,52 @@
+package dev.confab.cli.client;
+
+import dev.confab.Author;
+import dev.confab.Confab;
+import dev.confab.access.AccessMode;
+import dev.confab.access.Credential;
+import dev.confab.cli.ClusterCommand;
+import dev.confab.internal.api.LocalApi;
+import dev.confab.internal.http.Request;
+import dev.confab.internal.http.Response;
+import dev.confab.model.RulesUpgradeRequiredException;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The command's own node.
+ *
+ * @param author of all writes; one through the node itself would not carry the user's token
+ */
+public record MemberEndpoint(Confab node, Author author, LocalApi api) implements Endpoint, AutoCloseable {
+    private static final String LOGIN = System.getProperty("user.name", "");
+
+    /** Has the leader verify the token before the user is asked anything. The voters name its user only while they enforce grants. */
+    public static MemberEndpoint of(Confab node, Optional<Credential> credential) {
+        Author unnamed = credential.map(node::as).orElseGet(() -> node.as(LOGIN));
+        List<String> principals = credential.isPresent() ? principals(unnamed) : List.of();
+        Author author = principals.isEmpty()
+                ? unnamed.as(LOGIN)
+                : node.access().mode() == AccessMode.ENFORCING ? unnamed : unnamed.as(principals.get(0));
+        return new MemberEndpoint(node, author, new LocalApi(node, author, principals));
+    }
+
+    private static List<String> principals(Author author) {
+        try {
+            return ClusterCommand.await(author.access().principals());
+        } catch (RulesUpgradeRequiredException e) {
+            return List.of(); // upgrade-rules must work
+        }
+    }
+
+    @Override
+    public Response send(ApiRequest request) {
+        return api.answer(
+                Request.of(request.method(), URI.create(request.target()), request.headers(), request.bytes()));
+    }
+
+    @Override
+    public void close() {
+        api.close();
+    }
+}

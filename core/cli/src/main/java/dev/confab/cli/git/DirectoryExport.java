@@ -1,0 +1,157 @@
+package dev.confab.cli.git;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.confab.cli.ConfabCommand;
+import dev.confab.cli.Failure;
+import dev.confab.cli.RefusedException;
+import dev.confab.cli.Report;
+import dev.confab.cli.Secrets;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.rollout.RolloutNotices;
+import dev.confab.format.ConfigFile;
+import dev.confab.format.ConfigFormat;
+import dev.confab.format.ConfigFormatException;
+import dev.confab.format.FormatLimits;
+import dev.confab.history.Comparison;
+import dev.confab.internal.api.message.ValueMessages.Contents;
+import dev.confab.internal.directory.ConfigDirectory;
+import dev.confab.internal.directory.NamespaceFiles;
+import dev.confab.internal.directory.SchemaFile;
+import dev.confab.internal.directory.SchemaLine;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.text.Escapes;
+import dev.confab.schema.Rule;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the namespaces and schemas of a cluster as the files of a {@link ConfigDirectory}, all or none. Used once. */
+final class DirectoryExport {
+    private final ConfabCommand program;
+    private final Path directory;
+    private final ConfigFormat format;
+    private final Map<String, String> textsByPath = new TreeMap<>();
+    private final Set<String> namespaces = new TreeSet<>();
+
+    DirectoryExport(ConfabCommand program, Path directory, ConfigFormat format) {
+        this.program = program;
+        this.directory = directory;
+        this.format = format;
+    }
+
+    /** Exports the namespaces at or below the path, or all for null. */
+    Report write(ClusterClient cluster, @Nullable String path) {
+        requireNoFiles(path);
+        cluster.forEachNamespace(path, this::add);
+        if (namespaces.isEmpty()) {
+            throw new RefusedException("there is no key or rule" + (path == null ? "" : " at or below " + path)
+                    + " that you may read; nothing was exported");
+        }
+        cluster.temporaryValues()
+                .filter(value -> namespaces.containsAll(value.namespaces()))
+                .forEach(value -> program.warn(
+                        value.id() + " is exported with its temporary value, which ends at " + value.due()));
+        writeFiles();
+        return Report.done(
+                        namespaces.size() + (namespaces.size() == 1 ? " namespace is in " : " namespaces are in ")
+                                + directory + "; secrets that are not sealed are there in the clear\n",
+                        Json.object(
+                                "directory",
+                                directory.toString(),
+                                "namespaces",
+                                namespaces,
+                                "files",
+                                textsByPath.keySet()))
+                .with(RolloutNotices.of(cluster, namespaces));
+    }
+
+    private void requireNoFiles(@Nullable String path) {
+        for (Path file : Files.exists(directory) ? ConfigDirectory.files(directory) : List.<Path>of()) {
+            if (NamespaceFiles.namespace(directory.relativize(file))
+                    .filter(Planner.scope(path))
+                    .isPresent()) {
+                throw new RefusedException(
+                        Escapes.line(
+                                file
+                                        + " is there already; export into a directory without such files, so that none is overwritten or left over"));
+            }
+        }
+    }
+
+    private void add(String namespace, Contents contents) {
+        if (contents.isSealed() && !contents.values().values().stream().allMatch(Secrets.ALL::isSealed)) {
+            throw new RefusedException(
+                    namespace
+                            + " is sealed but still has plaintext, which must not get into a repository; run confab sealing reseal first. Nothing was exported");
+        }
+        if (!contents.values().isEmpty()) {
+            namespaces.add(namespace);
+            addValues(namespace, contents.values());
+        }
+        if (!contents.rules().isEmpty()) {
+            namespaces.add(namespace);
+            textsByPath.put(
+                    NamespaceFiles.path(namespace) + NamespaceFiles.SCHEMA,
+                    contents.rules().entrySet().stream()
+                            .map(rule -> new SchemaLine(
+                                            rule.getKey(), SchemaFile.text(Rule.parse(rule.getKey(), rule.getValue())))
+                                    + "\n")
+                            .collect(Collectors.joining()));
+        }
+    }
+
+    /** A file that reads back as something else would make the first plan change the cluster. */
+    private void addValues(String namespace, Map<String, String> values) {
+        String why;
+        try {
+            String text = format.render(values);
+            Comparison lost = Comparison.of(
+                    "", values, "", ConfigFile.parse(namespace, text.getBytes(UTF_8), format, FormatLimits.DEFAULTS));
+            if (lost.isEmpty()) {
+                textsByPath.put(
+                        NamespaceFiles.path(namespace) + "."
+                                + (format == ConfigFormat.YAML
+                                        ? "yml"
+                                        : format.name().toLowerCase(Locale.ROOT)),
+                        text);
+                return;
+            }
+            why = "the key " + lost.keys().iterator().next() + " would be read back differently";
+        } catch (IllegalArgumentException | ConfigFormatException e) {
+            why = Failure.message(e).replace("; nothing was imported", "");
+        }
+        throw new RefusedException(Escapes.line("cannot export  " + namespace + ": " + why
+                + ". Correct that, or leave it out with --in; nothing was exported"));
+    }
+
+    /** Each file is new, so two names that the file system takes for one fail. */
+    private void writeFiles() {
+        List<Path> written = new ArrayList<>();
+        try {
+            for (Map.Entry<String, String> entry : textsByPath.entrySet()) {
+                Path file = directory.resolve(entry.getKey());
+                Files.createDirectories(file.toAbsolutePath().getParent());
+                written.add(Files.createFile(file));
+                Files.writeString(file, entry.getValue());
+            }
+        } catch (IOException e) {
+            boolean isUndone =
+                    written.stream().filter(file -> !file.toFile().delete()).count() == 0;
+            throw new UncheckedIOException(
+                    directory + " must be writable, but is not (" + e + "); "
+                            + (isUndone ? "nothing was exported" : "delete what was written"),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package dev.confab.cli.git;
+
+import dev.confab.cli.ClusterCommand;
+import dev.confab.cli.Diff;
+import dev.confab.cli.ExitCode;
+import dev.confab.cli.Failure;
+import dev.confab.cli.RefusedException;
+import dev.confab.cli.Report;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.node.StatusReport;
+import dev.confab.cli.rollout.RolloutNotices;
+import dev.confab.cli.sealing.SealedOption;
+import dev.confab.cli.write.Approval;
+import dev.confab.cli.write.Preview;
+import dev.confab.cli.write.Written;
+import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.ValueMessages.PendingView;
+import dev.confab.internal.api.message.WriteMessages.DryRunView;
+import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
+import dev.confab.internal.directory.ConfigDirectory;
+import dev.confab.internal.directory.NamespaceFiles;
+import dev.confab.internal.json.Json;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        description = "Shows what would make the cluster equal to the files of a directory, and saves that for apply.",
+        footer = {
+            "",
+            "Examples:",
+            "  confab plan config/ --out plan.json",
+            "  confab plan config/ --check",
+            "",
+            "config/prod/acme/orders.yml has the values of prod/acme/orders, and orders.schema beside it the schema."
+        })
+public final class PlanCommand extends ClusterCommand {
+    private static final String LEFT_ALONE = "left alone without a file or --prune: ";
+
+    @Parameters(paramLabel = "DIRECTORY")
+    private Path directory = Path.of("");
+
+    @Option(names = "--out", paramLabel = "FILE", description = "Save the plan for confab apply.")
+    private @Nullable Path out;
+
+    @Option(names = "--check", description = "End with 1 if the cluster differs from the files.")
+    private boolean isChecking;
+
+    @Option(names = "--prune", description = "Also remove the values and schemas that have no file.")
+    private boolean isPruning;
+
+    @Option(names = "--in", paramLabel = "PATH", description = "Only this namespace and those below it.")
+    private @Nullable String path;
+
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            split = ",",
+            description = "An active profile; documents for others are left out.")
+    private List<String> profiles = List.of();
+
+    private ConfigDirectory files = new ConfigDirectory(new TreeMap<>(), new TreeMap<>());
+
+    /** The grants of the user's token are checked too. */
+    @Override
+    protected boolean isWriting() {
+        return true;
+    }
+
+    /** Files for none of the namespaces mean a wrong directory more often than a wish to prune them all. */
+    @Override
+    protected void prepare() {
+        if (out != null) {
+            if (!directory
+                    .toAbsolutePath()
+                    .normalize()
+                    .relativize(out.toAbsolutePath().normalize())
+                    .toString()
+                    .startsWith(".")) {
+                throw new IllegalArgumentException(
+                        "--out must be outside of " + directory + ", or the next plan would take it for a namespace");
+            }
+            PlanFile.deleteEarlier(out);
+        }
+        files = ConfigDirectory.read(directory, Planner.scope(path), profiles, program()::warn);
+        if (files.namespaces().isEmpty()) {
+            throw new RefusedException(directory + " has no file of values or rules"
+                    + (path == null
+                            ? ""
+                            : " for " + path + ", such as " + directory.resolve(NamespaceFiles.path(path)) + ".yml")
+                    + "; confab export --all writes them");
+        }
+    }
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        cluster.sync();
+        files.values().forEach((namespace, values) -> SealedOption.refusePlaintext(cluster, namespace, values));
+        for (int attempt = 1; ; attempt++) {
+            Planner planner = new Planner(files, isPruning);
+            PlanFile plan = planner.plan(cluster, path);
+            try {
+                DryRunView dryRun = cluster.dryRun(plan.addTo(ApiRequest.of("PATCH", "namespaces")));
+                warn(cluster, plan);
+                if (out != null && dryRun.refusal().isEmpty()) {
+                    plan.write(out);
+                }
+                return report(planner, dryRun);
+            } catch (Problem e) {
+                if (!Written.isConflict(e) || attempt == Approval.ATTEMPTS_MAX) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** A missing right to write is no refusal here: a plan for review often has only {@code READ}. */
+    private Report report(Planner planner, DryRunView dryRun) {
+        Optional<String> refusal = dryRun.refusal().map(Problem::read).map(Failure::text);
+        List<Diff> differences =
+                Diff.all(dryRun.differences()).stream().map(Preview::titled).toList();
+        int keys = Diff.keys(differences);
+        boolean differs = keys > 0 || refusal.isPresent() || !planner.leftToRollouts.isEmpty();
+        String summary = differs
+                ? keys + (keys == 1 ? " change\n" : " changes\n")
+                : "no changes: the cluster has what the files say\n";
+        StringBuilder notes = new StringBuilder(StatusReport.lines(LEFT_ALONE, planner.leftAlone)
+                + StatusReport.lines(LEFT_ALONE + "the schema of ", planner.schemasLeftAlone));
+        planner.leftToRollouts.forEach(
+                (id, left) -> notes.append(StatusReport.lines("left to rollout " + id + ": ", left)));
+        return new Report(
+                        refusal.isPresent() || (isChecking && differs) ? ExitCode.REFUSED : ExitCode.DONE,
+                        Diff.text(differences) + (refusal.isEmpty() ? summary : ""),
+                        notes + refusal.map(text -> text + "\n").orElse(""),
+                        Json.object()
+                                .with("accepted", refusal.isEmpty())
+                                .with("differs", differs)
+                                .with("changes", Diff.jsonByNamespace(differences))
+                                .with("leftAlone", planner.leftAlone)
+                                .with("schemasLeftAlone", planner.schemasLeftAlone)
+                                .with("leftToRollouts", planner.leftToRollouts)
+                                .with("refusal", refusal))
+                .with(RolloutNotices.ofDryRun(dryRun));
+    }
+
+    private void warn(ClusterClient cluster, PlanFile plan) {
+        cluster.temporaryValues().forEach(value -> warnOfTemporary(value, plan));
+        for (String namespace : plan.changing(NamespacePatch::newValues)) {
+            Map<String, String> changed = new TreeMap<>(files.values().getOrDefault(namespace, Map.of()));
+            changed.keySet().retainAll(plan.values(namespace).keySet());
+            SealedOption.warnOfSealedTexts(program(), cluster, namespace, changed);
+            if (cluster.sealKey(namespace).isPresent()
+                    && !changed.isEmpty()
+                    && files.rules().containsKey(namespace)) {
+                program()
+                        .warn("the values of " + namespace
+                                + " are sealed already, so of its schema only required is checked");
+            }
+        }
+    }
+
+    private void warnOfTemporary(PendingView value, PlanFile plan) {
+        String temporary = value.id() + " has a temporary value of " + value.author() + " until " + value.due();
+        if (plan.values(value.namespace().orElseThrow()).containsKey(value.key().orElseThrow())) {
+            program().warn(temporary + ", which this plan replaces");
+        } else if (files.values()
+                .getOrDefault(value.namespace().orElseThrow(), Map.of())
+                .containsKey(value.key().orElseThrow())) {
+            program()
+                    .warn(temporary + ", and will then differ from its file; to keep it: confab pending cancel "
+                            + value.id());
+        }
+    }
+}

@@ -1,0 +1,149 @@
+package dev.confab.cli.node;
+
+import dev.confab.Confab;
+import dev.confab.Status;
+import dev.confab.cli.ExitCode;
+import dev.confab.cli.ProgramCommand;
+import dev.confab.cli.Report;
+import dev.confab.cli.Termination;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.text.Log;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        description = "Runs a node without an application, until SIGTERM or Ctrl-C.",
+        footer = {
+            "",
+            "Examples:",
+            "  confab node",
+            "  confab node --config confab.yml --discovery shop-confab:7600 --founders 3 --data-directory /var/lib/confab",
+            "",
+            "Without options it is a cluster of one at " + NodeSettings.ALONE + " that keeps nothing on disk.",
+            "The environment and the options file take these and more, by the names that a Spring Boot application",
+            "has: CONFAB_FOUNDERS, confab.listen, confab.labels.zone, confab.tokens.issuer, confab.voter-patience, ..."
+        })
+public final class NodeCommand extends ProgramCommand {
+
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration READY_CHECK_INTERVAL = Duration.ofMillis(100);
+
+    /** Longer than any {@code --close-within}, which is the limit that counts. */
+    private static final Duration CLOSE_MAX = Duration.ofMinutes(11);
+
+    @Option(names = "--node", paramLabel = "NAME", description = "Its name; with --founders the host name by default.")
+    private @Nullable String node;
+
+    @Option(names = "--data-directory", paramLabel = "DIRECTORY", description = "Its own directory; needed to vote.")
+    private @Nullable String dataDirectory;
+
+    @Option(
+            names = "--founders",
+            paramLabel = "COUNT",
+            description = "How many of the nodes that --discovery finds found the cluster.")
+    private @Nullable String founders;
+
+    @Option(names = "--voters", paramLabel = "COUNT", description = "How many voters there should be: 3, 5 or 7.")
+    private @Nullable String voters;
+
+    @Option(names = "--single", description = "Be a cluster of one, also beyond loopback.")
+    private boolean isSingle;
+
+    @Option(names = "--backups", paramLabel = "DIRECTORY", description = "For backups; shared by all voters.")
+    private @Nullable String backups;
+
+    @Option(
+            names = "--close-within",
+            paramLabel = "TIME",
+            description = "How long it may hand over; 5s, or 20s with --founders.")
+    private @Nullable String closeWithin;
+
+    @Option(names = "--status-page", paramLabel = "HOST:PORT", description = "Serve the status page and the probes.")
+    private @Nullable String statusPage;
+
+    @Mixin
+    private HttpApiSettings httpApi = new HttpApiSettings();
+
+    @Option(names = "--label", paramLabel = "NAME=VALUE", description = "Such as zone=eu-1a; may be repeated.")
+    private Map<String, String> labels = new LinkedHashMap<>();
+
+    @Option(names = "--tokens-issuer", paramLabel = "ISS", description = "Accept the tokens of this issuer.")
+    private @Nullable String tokensIssuer;
+
+    @Option(names = "--tokens-audience", paramLabel = "AUD", description = "The audience that they must have.")
+    private @Nullable String tokensAudience;
+
+    @Option(names = "--tokens-keys", paramLabel = "URL|FILE", description = "The issuer's public keys.")
+    private @Nullable String tokensKeys;
+
+    @Override
+    @SuppressWarnings("try") // the termination only has to be open
+    public Integer call() {
+        System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "info"); // before the first logger
+        NodeSettings settings =
+                new NodeSettings(program().settings().with(said()).with(httpApi.said()), labels);
+        settings.ignored().forEach(key -> program().warn("confab node does not use " + key));
+        // The JVM would end with 143, which supervisors take for a failure.
+        try (Termination termination =
+                        new Termination(CLOSE_MAX, () -> Runtime.getRuntime().halt(ExitCode.DONE));
+                Confab confab = Confab.start(settings.options())) {
+            serve(confab, settings);
+        } catch (InterruptedException e) {
+            return ExitCode.DONE; // asked to stop, and closed
+        }
+        return ExitCode.REFUSED;
+    }
+
+    private Map<String, Object> said() {
+        return Json.object()
+                .with("node", node)
+                .with("data-directory", dataDirectory)
+                .with("founders", founders)
+                .with("voters", voters)
+                .with("single", isSingle ? true : null)
+                .with("backups", backups)
+                .with("close-within", closeWithin)
+                .with("status-page", statusPage)
+                .with("tokens.issuer", tokensIssuer)
+                .with("tokens.audience", tokensAudience)
+                .with("tokens.keys", tokensKeys);
+    }
+
+    /** Returns if the node has failed for good. No application is there to show its problems, so they are logged; they have no listener, so it polls. */
+    private void serve(Confab confab, NodeSettings settings) throws InterruptedException {
+        Log log = Log.of(NodeCommand.class);
+        boolean wasReady = false;
+        Optional<String> logged = Optional.empty();
+        Status status = confab.status();
+        for (; !status.hasFailed(); status = confab.status()) {
+            if (status.isReady() && !wasReady) {
+                wasReady = true;
+                program().print(ready(status, settings));
+            }
+            if (status.problem().isPresent() != logged.isPresent()) { // its text may change every second
+                logged = status.problem();
+                if (logged.isPresent()) {
+                    log.warn("[{}] problem: {}", status.node(), logged.get());
+                } else {
+                    log.info("[{}] problem resolved", status.node());
+                }
+            }
+            Thread.sleep((wasReady ? CHECK_INTERVAL : READY_CHECK_INTERVAL).toMillis());
+        }
+        program()
+                .complain("node " + status.node() + " cannot go on: "
+                        + status.problem().orElse("see its log"));
+    }
+
+    private static Report ready(Status status, NodeSettings settings) {
+        return Report.done(
+                status.node() + " is ready at " + status.address() + "\n" + settings.whatToTry(status.address()),
+                Json.object("node", status.node(), "address", status.address()));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.confab.cli.node;
+
+import dev.confab.cli.ClusterCommand;
+import dev.confab.cli.DurationConverter;
+import dev.confab.cli.ExitCode;
+import dev.confab.cli.Report;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.ApiLimits;
+import dev.confab.internal.api.message.NodeMessages.StatusView;
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        description =
+                "Shows who leads, who votes, how far each node is, and what is wrong. Ends with 3 if nobody leads.",
+        footer = {"", "Example:", "  confab status --check"})
+public final class StatusCommand extends ClusterCommand {
+
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "How long to wait for word from all nodes; 1s by default, hundreds of them take longer.")
+    private Duration wait = Duration.ofSeconds(1);
+
+    @Option(names = "--check", description = "End with 1 if there is a problem, for monitoring and pipelines.")
+    private boolean isChecking;
+
+    @Override
+    protected boolean isDecrypting() {
+        return false;
+    }
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        StatusView status = cluster.send(
+                ApiRequest.get("status")
+                        .with("wait", Math.min(wait.toMillis(), ApiLimits.STATUS_WAIT_MAX.toMillis()) + "ms"),
+                StatusView.class);
+        List<String> seeds = cluster.member().isPresent() ? program().settings().seeds() : List.of();
+        StatusReport report = new StatusReport(status, SilentSeeds.of(seeds, status.nodes()));
+        int exitCode = isChecking && !status.problems().isEmpty() ? ExitCode.REFUSED : ExitCode.DONE;
+        return new Report(
+                status.leader().isPresent() ? exitCode : ExitCode.NO_QUORUM, report.text(), "", report.json());
+    }
+}

@@ -1,0 +1,74 @@
+package dev.confab.cli.read;
+
+import dev.confab.cli.ClusterCommand;
+import dev.confab.cli.Diff;
+import dev.confab.cli.PastMoment;
+import dev.confab.cli.Report;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.rollout.RolloutNotices;
+import dev.confab.cli.sealing.KeyFiles;
+import dev.confab.history.Comparison;
+import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
+import dev.confab.internal.json.Json;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        description = "Shows what differs between two moments of a namespace, or between two namespaces.",
+        footer = {
+            "",
+            "FROM and TO are " + PastMoment.SYNTAX + ".",
+            "",
+            "Examples:",
+            "  confab diff prod/acme/orders \"1h ago\"",
+            "  confab diff staging/acme/orders --with prod/acme/orders"
+        })
+public final class DiffCommand extends ClusterCommand {
+
+    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    private String namespace = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FROM")
+    private @Nullable String from;
+
+    @Parameters(index = "2", arity = "0..1", paramLabel = "TO", description = "Now by default.")
+    private @Nullable String to;
+
+    @Option(names = "--with", paramLabel = "NAMESPACE", description = "Another namespace, as it is now.")
+    private @Nullable String other;
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        if ((from == null) == (other == null)) {
+            throw new IllegalArgumentException("a moment to compare with must be given, or --with another namespace");
+        }
+        if (from != null) {
+            cluster.awaitHistory();
+        }
+        ApiRequest request = ApiRequest.inNamespace("GET", "differences", namespace)
+                .withText("with", other)
+                .withText("from", from == null ? null : PastMoment.fixed(from))
+                .withText("to", to == null ? null : PastMoment.fixed(to));
+        Diff diff = Diff.of(cluster.send(request, DifferenceView.class)).without(this::isOnlyResealed);
+        Report report = Report.done(
+                Diff.text(List.of(diff)),
+                Json.object(
+                        "from",
+                        diff.comparison().from(),
+                        "to",
+                        diff.comparison().to(),
+                        "changes",
+                        Diff.json(List.of(diff))));
+        return report.with(RolloutNotices.of(cluster, other == null ? List.of(namespace) : List.of(namespace, other)));
+    }
+
+    private boolean isOnlyResealed(String key, Comparison.Values values) {
+        KeyFiles keys = program().keyFiles();
+        return keys.open(namespace, key, values.before())
+                .equals(keys.open(other == null ? namespace : other, key, values.after()));
+    }
+}

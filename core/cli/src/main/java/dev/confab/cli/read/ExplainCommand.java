@@ -1,0 +1,156 @@
+package dev.confab.cli.read;
+
+import dev.confab.cli.ClusterCommand;
+import dev.confab.cli.RefusedException;
+import dev.confab.cli.Report;
+import dev.confab.cli.Secrets;
+import dev.confab.cli.Table;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.rollout.RolloutNotices;
+import dev.confab.internal.api.KeySpelling;
+import dev.confab.internal.api.message.HistoryMessages.CommitPage;
+import dev.confab.internal.api.message.HistoryMessages.CommitView;
+import dev.confab.internal.api.message.ValueMessages.KeyOrigin;
+import dev.confab.internal.api.message.ValueMessages.LayerValue;
+import dev.confab.internal.api.message.ValueMessages.OriginsView;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.text.Escapes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        description = "Shows from which layer an application gets a key, or each of its keys, and what that overrides.",
+        footer = {
+            "",
+            "Example:",
+            "  confab explain prod/acme/orders checkout.timeout",
+            "",
+            "The layers are prod/acme/orders, prod/acme, prod and global. What a process overrides itself is not shown."
+        })
+public final class ExplainCommand extends ClusterCommand {
+
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "The application's own, its highest layer.")
+    private String namespace = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "This key only, with who wrote it.")
+    private @Nullable String key;
+
+    @Option(
+            names = "--without",
+            paramLabel = "LAYER",
+            description = "Leave out a lower layer, such as one that you may not read; may be repeated.")
+    private List<String> leftOut = List.of();
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        ApiRequest request = ApiRequest.inNamespace("GET", "origins", namespace);
+        for (String layer : leftOut) {
+            request = request.withText("without", layer);
+        }
+        OriginsView origins = cluster.send(request, OriginsView.class);
+        Report report = key == null ? all(origins) : one(cluster, origins, key);
+        return report.with("", Json.object("namespace", namespace, "layers", origins.layers()))
+                .with(RolloutNotices.of(cluster, origins.layers()));
+    }
+
+    private Report all(OriginsView origins) {
+        Table table = new Table("KEY", "VALUE", "FROM", "OVERRIDES");
+        List<Map<String, Object>> values = new ArrayList<>();
+        origins.keys().forEach((name, origin) -> {
+            if (origin.from().isPresent() && origin.usedSpelling().isEmpty()) {
+                Map<Boolean, List<LayerValue>> byUse =
+                        origin.layers().stream().collect(Collectors.partitioningBy(held -> origin.uses(held)));
+                LayerValue used = byUse.getOrDefault(true, List.of()).get(0);
+                List<String> overridden = byUse.getOrDefault(false, List.of()).stream()
+                        .map(held -> held.layer())
+                        .toList();
+                table.row(
+                        name,
+                        secrets(origins, used).shown(name, value(name, used)),
+                        used.layer(),
+                        String.join(", ", overridden));
+                Map<String, Object> json = json(origins, name, used);
+                json.put("overrides", overridden);
+                values.add(json);
+            }
+        });
+        return Report.done(table.toString(), Json.object("values", values));
+    }
+
+    private Report one(ClusterClient cluster, OriginsView origins, String name) {
+        Map<String, KeyOrigin> keys = origins.keys();
+        String folded = KeySpelling.folded(name);
+        List<String> spellings = keys.keySet().stream()
+                .filter(other ->
+                        !other.equals(name) && KeySpelling.folded(other).equals(folded))
+                .toList();
+        if (!spellings.isEmpty()) {
+            program().warn("settings and Spring also read " + String.join(", ", spellings) + " as " + name);
+        }
+        KeyOrigin origin = keys.get(name);
+        if (origin == null) {
+            throw new RefusedException(
+                    Escapes.line("none of " + String.join(", ", origins.layers()) + " has the key " + name));
+        }
+        cluster.awaitHistory();
+        Table table = new Table("LAYER", "VALUE", "USED", "REVISION", "TIME", "AUTHOR", "REASON");
+        List<Map<String, Object>> values = new ArrayList<>();
+        for (LayerValue held : origin.layers()) {
+            Optional<CommitView> commit = commit(cluster, name, held);
+            table.row(
+                    held.layer(),
+                    secrets(origins, held).shown(name, value(name, held)),
+                    origin.uses(held) ? "yes" : "no",
+                    held.revision(),
+                    commit.map(past -> HistoryCommand.inSeconds(past.time())).orElse("?"),
+                    commit.map(past -> past.author()).orElse("?"),
+                    commit.map(past -> past.reason()).orElse(""));
+            Map<String, Object> json = json(origins, name, held);
+            json.put("used", origin.uses(held));
+            commit.ifPresent(past ->
+                    json.putAll(Json.object("time", past.time(), "author", past.author(), "reason", past.reason())));
+            values.add(json);
+        }
+        String note = origin.from().isPresent()
+                ? ""
+                : "none is used: a list comes whole from the highest layer that has any of its elements\n";
+        return Report.done(table.toString(), Json.object("key", name, "values", values))
+                .with(note, Json.object("otherSpellings", spellings));
+    }
+
+    /** Absent if the history no longer has it. */
+    private static Optional<CommitView> commit(ClusterClient cluster, String name, LayerValue held) {
+        return cluster
+                .send(
+                        ApiRequest.inNamespace("GET", "history", held.layer())
+                                .with("key", name)
+                                .with("last", 1),
+                        CommitPage.class)
+                .commits()
+                .stream()
+                .filter(commit -> commit.revision() == held.revision())
+                .findFirst();
+    }
+
+    private static Secrets secrets(OriginsView origins, LayerValue held) {
+        return Secrets.of(origins.sealedLayers().contains(held.layer()));
+    }
+
+    private String value(String name, LayerValue held) {
+        return program().keyFiles().open(held.layer(), name, held.value());
+    }
+
+    private Map<String, Object> json(OriginsView origins, String name, LayerValue held) {
+        Map<String, Object> json = Json.object("key", name, "layer", held.layer(), "revision", held.revision());
+        json.putAll(secrets(origins, held).value(name, value(name, held)));
+        return json;
+    }
+}

@@ -1,0 +1,121 @@
+package dev.confab.cli.read;
+
+import dev.confab.cli.ClusterCommand;
+import dev.confab.cli.Diff;
+import dev.confab.cli.ExitCode;
+import dev.confab.cli.RefusedException;
+import dev.confab.cli.Report;
+import dev.confab.cli.Secrets;
+import dev.confab.cli.Table;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.message.RolloutMessages.RolloutView;
+import dev.confab.internal.api.message.ValueMessages.KeyView;
+import dev.confab.internal.api.message.ValueMessages.ListedNamespace;
+import dev.confab.internal.api.message.ValueMessages.NamespacePage;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.text.Escapes;
+import dev.confab.sealing.PublicSealKey;
+import dev.confab.sealing.SealKey;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        description =
+                "Prints a value and a line break. Without KEY, lists the keys; without NAMESPACE, the namespaces.",
+        footer = {"", "Example:", "  confab get prod/acme/orders checkout.timeout"})
+public final class GetCommand extends ClusterCommand {
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE", description = "For instance prod/acme/orders.")
+    private @Nullable String namespace;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "For instance checkout.timeout.")
+    private @Nullable String key;
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        String name = namespace;
+        if (name == null) {
+            return namespaces(cluster);
+        }
+        cluster.openRollouts().stream()
+                .filter(this::hasCandidate)
+                .forEach(rollout -> program()
+                        .complain("some may have another value: " + Escapes.line(rollout.summary())
+                                + "; see confab rollout show " + rollout.id()));
+        return key == null ? keys(cluster, name) : value(cluster, name, key);
+    }
+
+    private boolean hasCandidate(RolloutView rollout) {
+        return Diff.all(rollout.differences()).stream()
+                .anyMatch(diff -> diff.namespace().equals(namespace)
+                        && (key == null || diff.comparison().keys().contains(key)));
+    }
+
+    private static Report namespaces(ClusterClient cluster) {
+        Table table = new Table("NAMESPACE", "KEYS");
+        List<ListedNamespace> all =
+                cluster.send(ApiRequest.get("namespaces"), NamespacePage.class).namespaces();
+        all.stream().filter(each -> each.keys() > 0).forEach(each -> table.row(each.namespace(), each.keys()));
+        return Report.done(
+                table.toString(),
+                Json.object(
+                        "namespaces",
+                        all.stream()
+                                .map(each -> Json.object("namespace", each.namespace(), "keys", each.keys()))
+                                .toList()));
+    }
+
+    private Report keys(ClusterClient cluster, String name) {
+        Table table = new Table("KEY", "VALUE");
+        Map<String, String> values = cluster.values(name);
+        Secrets secrets = Secrets.of(cluster.sealKey(name).isPresent());
+        values.forEach((key, stored) -> table.row(
+                key,
+                secrets.shown(key, secrets == Secrets.ALL ? program().keyFiles().open(name, key, stored) : stored)));
+        values.replaceAll(secrets::inJson);
+        return Report.done(
+                table.toString(),
+                Json.object(
+                        "namespace",
+                        name,
+                        "values",
+                        values,
+                        "hidden",
+                        values.keySet().stream().filter(secrets::isHiddenInJson).toList(),
+                        "sealed",
+                        secrets == Secrets.ALL ? true : null));
+    }
+
+    private Report value(ClusterClient cluster, String name, String key) {
+        KeyView found = Optional.of(key)
+                .filter(given -> !given.isEmpty())
+                .flatMap(given -> cluster.find(ApiRequest.inNamespace("GET", "keys", name, given), KeyView.class))
+                .orElseThrow(() -> new RefusedException(name + " has no key " + key));
+        String value = found.sealed() ? program().keyFiles().open(name, key, found.value()) : found.value();
+        Map<String, Object> json = Json.copyOf(new KeyView(name, key, value, found.version(), found.revision(), false));
+        Optional<String> keyId = found.sealed() ? PublicSealKey.idOf(value) : Optional.empty();
+        if (keyId.isEmpty()) {
+
+            return Report.done(value + "\n", json);
+        }
+        json.remove("value"); // a script must find nothing that it could take for the value
+        json.putAll(Json.object("sealed", true, "keyId", keyId));
+        program().complain(Escapes.line(key + " of " + name + " is sealed " + obstacle(keyId.get())));
+        return new Report(ExitCode.REFUSED, "", "", json);
+    }
+
+    private String obstacle(String keyId) {
+        List<String> given =
+                program().keyFiles().keys().values().stream().map(SealKey::id).toList();
+        if (given.contains(keyId)) {
+            return "for another namespace or key, or is damaged; write the value again";
+        }
+        String others = given.isEmpty() ? "" : ", and this command has only " + String.join(", ", given);
+        return "to the key " + keyId + others + "; give it with --key-file";
+    }
+}

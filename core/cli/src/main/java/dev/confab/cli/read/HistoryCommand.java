@@ -1,0 +1,156 @@
+package dev.confab.cli.read;
+
+import dev.confab.access.AccessMode;
+import dev.confab.cli.ClusterCommand;
+import dev.confab.cli.Report;
+import dev.confab.cli.Secrets;
+import dev.confab.cli.Table;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.history.AuditChange;
+import dev.confab.internal.api.message.HistoryMessages.AuditView;
+import dev.confab.internal.api.message.HistoryMessages.AuditedCommit;
+import dev.confab.internal.api.message.HistoryMessages.ChangeView;
+import dev.confab.internal.api.message.HistoryMessages.CommitPage;
+import dev.confab.internal.api.message.HistoryMessages.CommitView;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.Members;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        description = "Shows who changed what, when and why, newest first: a key, a namespace or all.",
+        footer = {"", "Example:", "  confab history prod/acme/orders checkout.timeout"})
+public final class HistoryCommand extends ClusterCommand {
+
+    /** Of a change of more keys the table shows no more; {@code --json} has all. */
+    private static final int KEYS_SHOWN = 10;
+
+    private static final String GRANT = "grant";
+
+    /** What the audit has in place of a value under a sealed prefix. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("<sealed:[0-9a-f]{16}>|<not sealed yet>");
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE")
+    private @Nullable String namespace;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "KEY")
+    private @Nullable String key;
+
+    @Option(
+            names = {"-n", "--last"},
+            paramLabel = "N",
+            description = "How many changes, 1 to 1000; 20 by default.")
+    private int last = 20;
+
+    private final Table table = new Table("REVISION", "TIME", "AUTHOR", "REASON", "CHANGE");
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        cluster.awaitHistory();
+        String name = namespace;
+        List<Members> commits;
+        if (name == null) {
+            commits = cluster.send(ApiRequest.get("history").with("last", last), AuditView.class).commits().stream()
+                    .map(this::entry)
+                    .toList();
+        } else {
+            CommitPage page = cluster.send(
+                    ApiRequest.inNamespace("GET", "history", name)
+                            .withText("key", key)
+                            .with("last", last),
+                    CommitPage.class);
+            commits = page.commits().stream()
+                    .map(commit -> commit(name, commit, Secrets.of(page.sealed())))
+                    .toList();
+        }
+        return Report.done(table.toString(), Json.object("commits", commits));
+    }
+
+    /** The time of a commit in whole seconds. */
+    static String inSeconds(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    private Members commit(String name, CommitView commit, Secrets secrets) {
+        List<ChangeView> steps = commit.changes().stream()
+                .map(change -> program().keyFiles().open(name, secrets, change))
+                .toList();
+        String note = commit.rolledBackBy()
+                .map(revision -> " (undone by " + revision + ")")
+                .orElse("");
+        rows(
+                List.of(commit.revision(), inSeconds(commit.time()), commit.author(), commit.reason() + note),
+                steps.stream()
+                        .map(step -> secrets.sentence(step.key(), step.before(), step.after()))
+                        .toList());
+        return Json.copyOf(commit)
+                .with(
+                        "changes",
+                        steps.stream()
+                                .map(step -> secrets.change(step.key(), step.before(), step.after()))
+                                .toList());
+    }
+
+    private Members entry(AuditedCommit entry) {
+        rows(
+                List.of(entry.revision(), inSeconds(entry.time()), entry.author(), entry.reason()),
+                entry.changes().stream().map(HistoryCommand::sentence).toList());
+        return Json.copyOf(entry)
+                .with(
+                        "changes",
+                        entry.changes().stream().map(HistoryCommand::json).toList());
+    }
+
+    private static Members json(AuditChange change) {
+        return change.what().equals(GRANT) || hasOnlyPlaceholders(change)
+                ? Json.copyOf(change)
+                : Json.copyOf(change).withAll(Secrets.GUESSED.change(change.key(), change.before(), change.after()));
+    }
+
+    /** The key of a grant is a principal, so its name says nothing about secrets. */
+    private static String sentence(AuditChange change) {
+        String what = change.what();
+        String name = change.namespace();
+        return switch (what) {
+            case GRANT -> "grant on " + name + " for " + change.key() + step(change, "none");
+            case "access-mode" -> "access mode" + step(change, AccessMode.OFF.name());
+            case "seal" -> "key of " + name + step(change, "none");
+            default ->
+                (what.equals("value") ? "" : what + " ") + name + " "
+                        + (hasOnlyPlaceholders(change)
+                                ? Secrets.plainSentence(change.key(), change.before(), change.after())
+                                : Secrets.GUESSED.sentence(change.key(), change.before(), change.after()));
+        };
+    }
+
+    private static boolean hasOnlyPlaceholders(AuditChange change) {
+        List<String> texts =
+                Stream.concat(change.before().stream(), change.after().stream()).toList();
+        return !texts.isEmpty() && texts.stream().allMatch(PLACEHOLDER.asMatchPredicate());
+    }
+
+    private static String step(AuditChange change, String absent) {
+        return ": " + change.before().orElse(absent) + " -> " + change.after().orElse(absent);
+    }
+
+    /** A row for each key; the first one also says who, when and why. */
+    private void rows(List<Object> cause, List<String> sentences) {
+        int shown = Math.min(sentences.size(), KEYS_SHOWN);
+        table.row(Stream.concat(cause.stream(), Stream.of(shown == 0 ? "" : sentences.get(0)))
+                .toArray());
+        for (int i = 1; i < shown; i++) {
+            table.row("", "", "", "", sentences.get(i));
+        }
+        if (sentences.size() > shown) {
+            table.row("", "", "", "", "and " + (sentences.size() - shown) + " more");
+        }
+    }
+}

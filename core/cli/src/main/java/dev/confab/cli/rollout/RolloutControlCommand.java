@@ -1,0 +1,72 @@
+package dev.confab.cli.rollout;
+
+import dev.confab.cli.Report;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.write.WaitOption;
+import dev.confab.cli.write.WriteCommand;
+import dev.confab.cli.write.Written;
+import dev.confab.internal.api.message.RolloutMessages.RolloutView;
+import dev.confab.internal.api.message.WriteMessages.WriteView;
+import dev.confab.internal.text.Escapes;
+import dev.confab.rollout.RolloutPhase;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The commands that steer an open rollout. */
+abstract class RolloutControlCommand extends WriteCommand {
+
+    @Parameters(paramLabel = "ID", description = "As rollout lists it.")
+    private String id = "";
+
+    /** The name of the command is that of the action. */
+    @Override
+    protected final Report run(ClusterClient cluster) {
+
+        long step = wait.isGiven() ? requestedStep(cluster.rollout(id).step()) : 0;
+        WriteView answer = cluster.send(
+                writeOptions.addTo(ApiRequest.of("POST", "rollouts", id, "actions", spec().name())), WriteView.class);
+        RolloutView rollout = cluster.rollout(id);
+        Written written = new Written(rollout.namespaces(), answer);
+        Report report = step > 0 && rollout.phase() != RolloutPhase.PROMOTED
+                ? wait.reportStep(cluster, program(), written.report(), new WaitOption.AwaitedStep(id, step))
+                : report(cluster, written);
+        RolloutView latest = wait.isGiven() ? cluster.rollout(id) : rollout;
+        String summary = latest.summary();
+        Report done = new Report(
+                report.exitCode(), report.text() + Escapes.line(summary) + "\n", report.complaint(), report.json());
+        return RolloutCommand.withCutOffHolders(done, latest);
+    }
+
+    /** The step for which this command asks, or 0 if it gives the candidates to nobody. */
+    long requestedStep(long present) {
+        return 0;
+    }
+
+    @Command(name = "pause", description = "Holds a rollout at its step.")
+    static final class Pause extends RolloutControlCommand {}
+
+    @Command(name = "resume", description = "Lets a paused rollout go on by itself.")
+    static final class Resume extends RolloutControlCommand {
+
+        @Override
+        long requestedStep(long present) {
+            return Math.max(1, present);
+        }
+    }
+
+    @Command(name = "advance", description = "Takes the next step now; after the last one it promotes.")
+    static final class Advance extends RolloutControlCommand {
+
+        @Override
+        long requestedStep(long present) {
+            return present + 1;
+        }
+    }
+
+    @Command(name = "promote", description = "Makes the candidates the stable values of everybody.")
+    static final class Promote extends RolloutControlCommand {}
+
+    @Command(name = "abort", description = "Takes the candidates back.")
+    static final class Abort extends RolloutControlCommand {}
+}

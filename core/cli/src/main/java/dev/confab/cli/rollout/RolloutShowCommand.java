@@ -1,0 +1,50 @@
+package dev.confab.cli.rollout;
+
+import dev.confab.cli.ClusterCommand;
+import dev.confab.cli.Diff;
+import dev.confab.cli.Report;
+import dev.confab.cli.Table;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.message.RolloutMessages.EvidenceView;
+import dev.confab.internal.api.message.RolloutMessages.RolloutView;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.text.Escapes;
+import java.util.Map;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "show",
+        description = "Shows the candidates of a rollout, its step, and why each node has them or not.",
+        footer = {"", "Example:", "  confab rollout show r42"})
+final class RolloutShowCommand extends ClusterCommand {
+
+    @Parameters(paramLabel = "ID", description = "As rollout lists it.")
+    private String id = "";
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        EvidenceView evidence = cluster.evidence(id);
+        RolloutView rollout = cluster.rollout(id);
+        Table table = new Table("NODE", "HAS IT", "STATE");
+        findings(evidence).forEach((node, finding) -> table.row(node, "yes", finding));
+        rollout.otherNodes().forEach((node, why) -> table.row(node, "no", why));
+        Map<String, Object> json = RolloutCommand.json(rollout);
+        json.putAll(Json.object("evidence", evidence, "otherNodes", rollout.otherNodes()));
+        Report shown = Report.done(
+                Escapes.line(rollout.summary()) + "\n" + Diff.text(Diff.all(rollout.differences()))
+                        + (rollout.phase().isOpen() ? table : ""),
+                json);
+        return RolloutCommand.withCutOffHolders(shown, rollout);
+    }
+
+    private static Map<String, String> findings(EvidenceView evidence) {
+        Map<String, String> findings = new TreeMap<>();
+        evidence.wellMillis().forEach((node, millis) -> findings.put(node, "well for " + (millis / 1000) + " s"));
+        evidence.unwell().forEach((node, fault) -> findings.put(node, "unwell: " + fault));
+        evidence.pending().forEach(node -> findings.put(node, "not applied yet"));
+        evidence.silent().forEach(node -> findings.put(node, "silent"));
+        return findings;
+    }
+}

@@ -1,0 +1,151 @@
+package dev.confab.cli.sealing;
+
+import dev.confab.cli.ClusterCommand;
+import dev.confab.cli.Console;
+import dev.confab.cli.Failure;
+import dev.confab.cli.ProgramCommand;
+import dev.confab.cli.RefusedException;
+import dev.confab.cli.Report;
+import dev.confab.cli.TextInput;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.format.ConfigFile;
+import dev.confab.format.ConfigFormat;
+import dev.confab.format.ConfigFormatException;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.text.Escapes;
+import dev.confab.sealing.PublicSealKey;
+import java.nio.file.Path;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        description =
+                "Encrypts a value, or all values in a file, for a sealed namespace. Writes nothing to the cluster.",
+        footer = {
+            "",
+            "Examples:",
+            "  confab seal prod/acme/orders db.password",
+            "  confab seal prod/acme/orders tls.key --file server.key --public-key acme.pub",
+            "  confab seal prod/acme/orders --values secrets.yml --public-key acme.pub"
+        })
+public final class SealCommand extends ProgramCommand {
+
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Where the values will be; they open only there.")
+    private String namespace = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "KEY",
+            description = "Asks for its value, and prints it sealed.")
+    private @Nullable String key;
+
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "Where the value of KEY is, - for standard input; one line break at its end is dropped.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--values",
+            paramLabel = "FILE",
+            description =
+                    "Properties, YAML or JSON, whose values are replaced in the file; - for standard input and output.")
+    private @Nullable Path values;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "Of --values: ${COMPLETION-CANDIDATES}; by the file's ending by default.")
+    private @Nullable ConfigFormat format;
+
+    @Option(
+            names = "--public-key",
+            paramLabel = "PEM",
+            description = "Seal to this key without a cluster; by default to the cluster's present key.")
+    private @Nullable Path publicKey;
+
+    @Override
+    public Integer call() {
+        if ((key == null) == (values == null) || (values != null && file != null)) {
+            throw new IllegalArgumentException(
+                    "give a KEY to seal one value, or --values FILE to seal all values in a file, not both");
+        }
+        if (values != null && TextInput.isStandardInput(values) && program().isJson()) {
+            throw new IllegalArgumentException("--values - prints the sealed file, so leave out --json");
+        }
+        if (("/" + namespace + "/").contains("//")) {
+            throw new IllegalArgumentException("a namespace must have no empty segment and no slash at its ends, was \""
+                    + Escapes.line(namespace) + "\"; sealed values open only under the exact name");
+        }
+        PublicSealKey sealTo = publicKey != null
+                ? PublicSealKey.pem(publicKey)
+                : program().use(program().settings().url(), false, false, this::presentKey);
+        Sealer sealer = new Sealer(namespace, sealTo, program().keyFiles(), program()::warn);
+        Report report = values != null ? sealFile(sealer, values) : sealValue(sealer, String.valueOf(key));
+        program().print(report.with("", Json.object("namespace", namespace, "keyId", sealTo.id())));
+        return report.exitCode();
+    }
+
+    private PublicSealKey presentKey(ClusterClient cluster) {
+        if (cluster.isUnknown(namespace)) {
+            program().warn(ClusterCommand.unknown(namespace));
+        }
+        return cluster.sealKey(namespace).orElseThrow(() -> new RefusedException(SealingCommand.notSealed(namespace)));
+    }
+
+    private Report sealValue(Sealer sealer, String name) {
+        String sealed = sealer.seal(name, value(name));
+        sealer.requireAllSealed();
+        return Report.done(sealed + "\n", Json.object("key", name, "sealedText", sealed));
+    }
+
+    private String value(String name) {
+        Console console = program().console();
+        if (file == null) {
+            return console.askSecret(name);
+        }
+        String text = TextInput.value(file, console.in(), size -> {
+            throw new RefusedException("the value of " + name + " has " + size + " bytes or more, which is too large"
+                    + " to seal; make it smaller or split it");
+        });
+        if (text.indexOf('\0') >= 0) {
+            throw new IllegalArgumentException("a value must be UTF-8 text, " + TextInput.name(file)
+                    + " has zero bytes, as UTF-16 does; save it as UTF-8, or binary data as Base64");
+        }
+        if (text.isEmpty()) { // as after a failed command in a pipe
+            program().warn(TextInput.name(file) + " is empty, so the value is the empty text");
+        }
+        return text;
+    }
+
+    private Report sealFile(Sealer sealer, Path source) {
+        ConfigFormat its = TextInput.format(source, format);
+        byte[] after = sealedBytes(sealer, source, its);
+        sealer.requireAllSealed();
+        if (its == ConfigFormat.YAML) {
+            sealer.warnOfComments(after);
+        }
+        if (TextInput.isStandardInput(source)) {
+            program().console().out().writeBytes(after);
+            return Report.NOTHING;
+        }
+        if (sealer.hasChanged()) {
+            ConfigFile.replace(source, after);
+        }
+        return sealer.report(source);
+    }
+
+    private byte[] sealedBytes(Sealer sealer, Path source, ConfigFormat its) {
+        byte[] bytes = TextInput.bytes(source, program().console().in());
+        BinaryOperator<String> seal = its == ConfigFormat.PROPERTIES ? sealer::sealProperty : sealer::seal;
+        try {
+            return ConfigFile.replaceValues(TextInput.name(source), bytes, its, seal);
+        } catch (ConfigFormatException e) {
+            throw new RefusedException(Failure.message(e).replace("nothing was imported", "nothing was sealed"));
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.confab.cli.write;
+
+import dev.confab.cli.ExitCode;
+import dev.confab.cli.Report;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.ApiLimits;
+import dev.confab.internal.api.message.NodeMessages.AdoptionView;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.Passwords;
+import dev.confab.rollout.PendingRestarts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Which nodes applied or rejected a write. Each node is in exactly one of applied, rejecting, pending, silent and vanished. Immutable. */
+public record AdoptionReport(AdoptionView adoption, Collection<String> namespaces) {
+    private static final Duration ASK_MAX = ApiLimits.ADOPTION_WAIT_MAX;
+    private static final String TOO_OLD =
+            "the change is stored, but this node cannot name vanished nodes; ask one of 0.4.0 or later\n";
+
+    /** Waits until all nodes have applied or rejected what set the keys of the write, or the time is over. */
+    static AdoptionReport await(ClusterClient cluster, Written written, Duration atMost) {
+        ApiRequest question = ApiRequest.get("adoption");
+        for (long revision : written.answer().setBy()) {
+            question = question.with("revision", revision);
+        }
+        long untilNanos = System.nanoTime() + atMost.toNanos();
+        while (true) {
+            long leftMillis = Math.max(0, TimeUnit.NANOSECONDS.toMillis(untilNanos - System.nanoTime()));
+            AdoptionView adoption = cluster.send(
+                    question.with("wait", Math.min(leftMillis, ASK_MAX.toMillis()) + "ms"), AdoptionView.class);
+            if (leftMillis <= ASK_MAX.toMillis()
+                    || (adoption.pending().isEmpty() && adoption.silent().isEmpty())) {
+                return new AdoptionReport(adoption, written.namespaces());
+            }
+        }
+    }
+
+    /** Returns the report of the write with this added. */
+    public Report after(Report write, boolean failsOnVanished) {
+        int applied = adoption.applied().size();
+        int nodes = applied
+                + rejecting().size()
+                + adoption.pending().size()
+                + adoption.silent().size();
+        String summary = "applied by " + applied + " of " + nodes + (nodes == 1 ? " node\n" : " nodes\n");
+        boolean isUnknown = failsOnVanished && adoption.vanished().isEmpty();
+        boolean isIncomplete = isUnknown
+                || (failsOnVanished && !adoption.vanished().orElse(List.of()).isEmpty());
+        int exitCode = isIncomplete && exitCode() == ExitCode.DONE ? ExitCode.NO_QUORUM : exitCode();
+        return new Report(exitCode, write.text() + summary, write.complaint(), write.json())
+                .with(complaint(), Json.copyOf(adoption))
+                .with(isUnknown ? TOO_OLD : "", Json.object("restarts", restarts()));
+    }
+
+    private Map<String, String> rejecting() {
+        return adoption.rejecting();
+    }
+
+    private List<PendingRestarts.Key> restarts() {
+        return adoption.restarts().stream()
+                .filter(key -> namespaces.contains(key.namespace()))
+                .toList();
+    }
+
+    private int exitCode() {
+        if (!rejecting().isEmpty()) {
+            return ExitCode.REFUSED;
+        }
+        return adoption.pending().isEmpty() && adoption.silent().isEmpty() ? ExitCode.DONE : ExitCode.NO_QUORUM;
+    }
+
+    private String complaint() {
+        List<String> lines = new ArrayList<>();
+        rejecting().forEach((node, reason) -> lines.add(node + " rejects it: " + Passwords.masked(reason)));
+        restarts()
+                .forEach(key -> lines.add(
+                        key.isCertain()
+                                ? key.node() + " needs a restart: its bean " + key.bean() + " takes " + key.key()
+                                        + " only at the start"
+                                : key.node() + " may need a restart for " + key.key() + ": copied by the bean "
+                                        + key.bean()));
+        addNodes(lines, "not applied yet by ", adoption.pending());
+        addNodes(lines, "no answer from ", adoption.silent());
+        addNodes(
+                lines,
+                "warning: these nodes vanished within the last hour, and may be running without the change: ",
+                adoption.vanished().orElse(List.of()));
+        if (!rejecting().isEmpty()) {
+            lines.add(
+                    "the change is stored all the same, and the next start of these nodes may fail on it: correct it or roll it back");
+        } else if (exitCode() != ExitCode.DONE) {
+            lines.add("the change is stored, but not all nodes have confirmed it: see confab status");
+        }
+        return lines.stream().map(line -> Escapes.line(line) + "\n").collect(Collectors.joining());
+    }
+
+    private static void addNodes(List<String> lines, String words, Collection<String> nodes) {
+        if (!nodes.isEmpty()) {
+            lines.add(words + String.join(", ", nodes));
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package dev.confab.cli.write;
+
+import dev.confab.cli.Report;
+import dev.confab.cli.Table;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.message.HistoryMessages.LabelsView;
+import dev.confab.internal.json.Json;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        description =
+                "Gives the present revision of a namespace a name, for diff and rollback; without a name lists them.",
+        footer = {"", "Example:", "  confab label prod/acme/orders release-2026-12"})
+public final class LabelCommand extends WriteCommand {
+
+    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    private String namespace = "";
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "LABEL")
+    private @Nullable String label;
+
+    @Option(names = "--revision", paramLabel = "N", description = "An earlier revision.")
+    private @Nullable Long revision;
+
+    @Option(names = "--move", description = "Take the label from the revision that has it.")
+    private boolean isMoving;
+
+    @Option(names = "--remove", description = "Remove the label.")
+    private boolean isRemoving;
+
+    @Override
+    protected boolean isWriting() {
+        return label != null;
+    }
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        if (label == null) {
+            return list(cluster);
+        }
+        ApiRequest write =
+                request(isRemoving ? "DELETE" : "PUT", "labels", namespace).withText("label", label);
+        if (!isRemoving && revision != null) {
+            cluster.awaitHistory();
+        }
+        return report(
+                cluster,
+                cluster.write(
+                        isRemoving ? write : write.with("revision", revision).with("move", isMoving),
+                        List.of(namespace)));
+    }
+
+    private Report list(ClusterClient cluster) {
+        if (isRemoving || isMoving || revision != null) {
+            throw new IllegalArgumentException("--remove, --move and --revision need the name of a label");
+        }
+        LabelsView answer = cluster.labels(namespace);
+        Table table = new Table("LABEL", "REVISION");
+        new TreeMap<>(answer.labels()).forEach(table::row);
+        return Report.done(table.toString(), Json.copyOf(answer));
+    }
+}

@@ -1,0 +1,154 @@
+package dev.confab.cli.write;
+
+import dev.confab.cli.DurationConverter;
+import dev.confab.cli.ExitCode;
+import dev.confab.cli.PastMoment;
+import dev.confab.cli.RefusedException;
+import dev.confab.cli.Report;
+import dev.confab.cli.TextInput;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.rollout.RolloutNotices;
+import dev.confab.cli.sealing.SealedOption;
+import dev.confab.cli.sealing.SealingCommand;
+import dev.confab.internal.api.message.WriteMessages.ChangeBody;
+import dev.confab.internal.api.message.WriteMessages.ConditionBody;
+import dev.confab.internal.api.message.WriteMessages.TransactionBody;
+import dev.confab.internal.json.Json;
+import dev.confab.model.Limit;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        description = "Sets a key, now or later, for ever or for a time.",
+        footer = {
+            "",
+            "Examples:",
+            "  confab put prod/acme/orders checkout.timeout 300ms --because OPS-77",
+            "  confab put prod/acme/orders checkout.limit 0 --for 30m",
+            "  confab put prod/acme/orders banner --file banner.txt"
+        })
+public final class PutCommand extends WriteCommand {
+
+    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    private String namespace = "";
+
+    @Parameters(index = "1", paramLabel = "KEY")
+    private String key = "";
+
+    @Parameters(
+            index = "2",
+            arity = "0..1",
+            paramLabel = "VALUE",
+            description = "Under a sealed prefix, leave it out to be asked for it.")
+    private @Nullable String value;
+
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "Where the value is, - for standard input; a line break at its end is dropped.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--for",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "Bring back the value before it after that time: 30m, 8h.")
+    private @Nullable Duration expiresAfter;
+
+    @Option(names = "--at", paramLabel = "TIME", description = "Let it take effect at that time: 2026-12-24T18:00:00Z.")
+    private @Nullable String effectiveAt;
+
+    @Option(
+            names = "--if-version",
+            paramLabel = "N",
+            description = "Only if the key still has that version, 0 for a new key; get --json tells it.")
+    private @Nullable Long version;
+
+    @Mixin
+    private SealedOption sealed = new SealedOption();
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        if (effectiveAt != null && wait.isGiven()) {
+            throw new IllegalArgumentException(
+                    "--wait cannot wait for a value that takes effect later; leave out --wait or --at");
+        }
+        sealed.check(cluster, namespace);
+        Map<String, String> values = Map.of(key, text(cluster));
+        SealedOption.warnOfSealedTexts(program(), cluster, namespace, values);
+        Optional<String> text = Optional.ofNullable(
+                cluster.sealIfNeeded(namespace, values, false).checked(false).get(key));
+        ApiRequest write = request("POST", "transactions")
+                .withBody(new TransactionBody(
+                        version == null
+                                ? List.of()
+                                : List.of(new ConditionBody(
+                                        namespace, Optional.of(key), Optional.of(version), Optional.empty())),
+                        List.of(new ChangeBody(
+                                namespace,
+                                key,
+                                text,
+                                Optional.ofNullable(expiresAfter).map(Duration::toString),
+                                false)),
+                        false,
+                        Optional.ofNullable(effectiveAt)
+                                .map(PastMoment::instant)
+                                .map(Instant::toString)));
+        return effectiveAt == null
+                ? report(cluster, cluster.write(write, List.of(namespace)))
+                : schedule(cluster, write);
+    }
+
+    private Report schedule(ClusterClient cluster, ApiRequest write) {
+        List<String> aborted = RolloutNotices.ofDryRun(cluster.dryRun(write)).abortedIds();
+        Report scheduled = cluster.write(write, List.of(namespace)).report();
+        return aborted.isEmpty() || scheduled.exitCode() != ExitCode.DONE
+                ? scheduled
+                : scheduled.with(
+                        "when it takes effect, this aborts rollout " + String.join(", ", aborted)
+                                + " if that is still open\n",
+                        Json.object("abortedRolloutsWhenDue", aborted));
+    }
+
+    private String text(ClusterClient cluster) {
+        if (value != null && file == null) {
+            return value;
+        }
+        if (value == null && file != null) {
+            String text = TextInput.value(file, program().console().in(), size -> requireSize(cluster, size));
+            if (text.isEmpty()) { // as after a failed command in a pipe
+                program().warn(TextInput.name(file) + " is empty, so the value is the empty text");
+            }
+            return text;
+        }
+        if (value == null && cluster.sealKey(namespace).isPresent()) {
+            return program().console().askSecret(key);
+        }
+        if (value == null && program().console().isTerminal()) {
+            throw new IllegalArgumentException(
+                    "a value or --file must be given, since only a sealed value is asked for: "
+                            + SealingCommand.notSealed(namespace));
+        }
+        throw new IllegalArgumentException("a value must be given, or --file with the file that has it, not both;"
+                + " put -- before a value that looks like an option");
+    }
+
+    /** Each cluster has its own limits. */
+    private void requireSize(ClusterClient cluster, int size) {
+        long max = cluster.head().valueBytesMax();
+        if (size > max) {
+            throw new RefusedException(Limit.VALUE_BYTES + " allows at most " + max + ", and the value of " + key
+                    + " has " + size + " bytes or more; make it smaller or split it");
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package dev.confab.cli.write;
+
+import dev.confab.cli.Report;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.message.WriteMessages.ChangeBody;
+import dev.confab.internal.api.message.WriteMessages.TransactionBody;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        description = "Removes keys, all or none; asks if there are several.",
+        footer = {"", "Example:", "  confab remove prod/acme/orders checkout.old --because OPS-77"})
+public final class RemoveCommand extends WriteCommand {
+
+    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    private String namespace = "";
+
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY")
+    private List<String> keys = List.of();
+
+    @Mixin
+    private Approval approval = new Approval();
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        approval.limitToNamedKeys();
+        List<ChangeBody> changes = keys.stream()
+                .map(key -> new ChangeBody(namespace, key, Optional.empty(), Optional.empty(), true))
+                .toList();
+        ApiRequest write = request("POST", "transactions")
+                .withBody(new TransactionBody(List.of(), changes, true, Optional.empty()));
+        return report(cluster, approval.write(cluster, program(), namespace, write));
+    }
+}

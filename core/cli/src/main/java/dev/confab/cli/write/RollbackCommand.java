@@ -1,0 +1,51 @@
+package dev.confab.cli.write;
+
+import dev.confab.cli.PastMoment;
+import dev.confab.cli.Report;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.message.WriteMessages.RollbackBody;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        description = "Brings a namespace, or some keys of it, back to what it was, as one new change.",
+        footer = {"", "Example:", "  confab rollback prod/acme/orders --to \"30m ago\" --preview"})
+public final class RollbackCommand extends WriteCommand {
+
+    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    private String namespace = "";
+
+    @Parameters(index = "1..*", arity = "0..*", paramLabel = "KEY", description = "These keys only.")
+    private List<String> keys = List.of();
+
+    @Option(names = "--to", required = true, paramLabel = "MOMENT", description = PastMoment.SYNTAX)
+    private String moment = "";
+
+    @Option(names = "--with-rules", description = "Bring back the rules for its values too.")
+    private boolean isWithRules;
+
+    @Option(names = "--preview", description = "Show what would change and write nothing.")
+    private boolean isPreview;
+
+    @Mixin
+    private Approval approval = new Approval();
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        cluster.awaitHistory();
+        String fixed = PastMoment.fixed(moment);
+        // A label is looked up now, since it may be moved while the question waits.
+        String to = Objects.toString(cluster.labels(namespace).labels().get(fixed), fixed);
+        ApiRequest write = request("POST", "rollbacks", namespace)
+                .withBody(new RollbackBody(to, keys.isEmpty() ? Optional.empty() : Optional.of(keys), isWithRules));
+        return isPreview
+                ? DryRunReport.of(cluster.dryRun(write))
+                : report(cluster, approval.write(cluster, program(), namespace, write));
+    }
+}

@@ -1,0 +1,107 @@
+package dev.confab.cli.write;
+
+import dev.confab.cli.RefusedException;
+import dev.confab.cli.Report;
+import dev.confab.cli.TextInput;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.message.ValueMessages.ViolationView;
+import dev.confab.internal.api.message.WriteMessages.DryRunView;
+import dev.confab.internal.api.message.WriteMessages.RulesBody;
+import dev.confab.internal.directory.SchemaFile;
+import dev.confab.schema.Rule;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Changes rules of a schema as one commit, after it showed the difference. Used once. */
+abstract class SchemaChangeCommand extends WriteCommand {
+
+    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    private String namespace = "";
+
+    @Option(names = "--dry-run", description = "Show what would change, and what is against it; write nothing.")
+    private boolean isDryRun;
+
+    @Mixin
+    private Approval approval = new Approval();
+
+    @Command(
+            name = "set",
+            description = "Sets the rules of a file, one on each line: a key or pattern, a colon, and its rule.",
+            footer = {
+                "",
+                "Example:",
+                "  confab schema set prod/acme/orders orders.schema --dry-run",
+                "",
+                "with this in orders.schema:",
+                "  checkout.timeout: type=duration required min=1ms max=1m",
+                "  rule:pool: pool.min <= pool.max"
+            })
+    static final class SetRules extends SchemaChangeCommand {
+
+        @Parameters(index = "1", paramLabel = "FILE", description = "- for standard input.")
+        private Path file = Path.of("");
+
+        @Option(names = "--replace", description = "Remove the rules that the file does not name.")
+        private boolean isReplacing;
+
+        @Option(names = "--force", description = "Set them even if stored values break them.")
+        private boolean isForced;
+
+        @Override
+        protected Report run(ClusterClient cluster) {
+            String name = TextInput.name(file);
+            List<Rule> rules = SchemaFile.read(
+                    name, TextInput.bytes(file, program().console().in()));
+            if (rules.isEmpty()) {
+                throw new RefusedException(name + " has no rule; nothing was written");
+            }
+            Map<String, String> stored = cluster.schema(super.namespace).rules();
+            return change(
+                    cluster,
+                    request(isReplacing ? "PUT" : "PATCH", "schemas", super.namespace)
+                            .with("force", isForced)
+                            .withBody(new RulesBody(
+                                    new TreeMap<String, @Nullable String>(SchemaFile.texts(rules, stored)))));
+        }
+    }
+
+    @Command(
+            name = "remove",
+            description = "Removes rules, all or none; asks if there are several.",
+            footer = {"", "Example:", "  confab schema remove prod/acme/orders checkout.timeout rule:pool"})
+    static final class RemoveRules extends SchemaChangeCommand {
+
+        @Parameters(index = "1..*", arity = "1..*", paramLabel = "RULE", description = "Its key, pattern or name.")
+        private List<String> targets = List.of();
+
+        @Override
+        protected Report run(ClusterClient cluster) {
+            Map<String, @Nullable String> removals = new TreeMap<>();
+            targets.forEach(target -> removals.put(target, null));
+            return change(cluster, request("PATCH", "schemas", super.namespace).withBody(new RulesBody(removals)));
+        }
+    }
+
+    final Report change(ClusterClient cluster, ApiRequest write) {
+        if (isDryRun) {
+            DryRunView dryRun = cluster.dryRun(write);
+            return withBreaches(DryRunReport.of(dryRun), dryRun.breaches());
+        }
+        Written written = approval.write(cluster, program(), namespace, write);
+        return withBreaches(report(cluster, written), written.answer().breaches());
+    }
+
+    /** Only a change that is forced has any. */
+    private static Report withBreaches(Report report, Optional<List<ViolationView>> breaches) {
+        return breaches.map(found -> SchemaCommand.withBreaches(report, found)).orElse(report);
+    }
+}

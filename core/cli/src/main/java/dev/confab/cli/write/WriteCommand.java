@@ -1,0 +1,55 @@
+package dev.confab.cli.write;
+
+import dev.confab.cli.ClusterCommand;
+import dev.confab.cli.ConfabCommand;
+import dev.confab.cli.Report;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.message.RolloutMessages.StartedRollout;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.text.Escapes;
+import picocli.CommandLine.Mixin;
+
+/** A command that changes configuration, with the options that all of them have. Used once. */
+public abstract class WriteCommand extends ClusterCommand {
+    @Mixin
+    protected final WriteOptions writeOptions = new WriteOptions();
+
+    @Mixin
+    protected final WaitOption wait = new WaitOption();
+
+    @Override
+    protected boolean isWriting() {
+        return true;
+    }
+
+    /** Returns a write with the user's name and reason. */
+    protected final ApiRequest request(String method, String operation) {
+        return writeOptions.addTo(ApiRequest.of(method, operation));
+    }
+
+    /** As the other, for an operation on one namespace. */
+    protected final ApiRequest request(String method, String operation, String namespace) {
+        return writeOptions.addTo(ApiRequest.inNamespace(method, operation, namespace));
+    }
+
+    /** Reports a write; with {@code --wait}, also what the nodes made of it. */
+    protected final Report report(ClusterClient cluster, Written written) {
+        return wait.report(cluster, program(), written);
+    }
+
+    /** Scripts take standard output for the id, so the plan goes to standard error; with JSON only its warnings do. */
+    protected final Report startRollout(ClusterClient cluster, ApiRequest start) {
+        ConfabCommand program = program();
+        StartedRollout answer = cluster.send(start, StartedRollout.class);
+        String id = answer.id();
+        answer.plan().stream()
+                .filter(line -> !program.isJson() || line.startsWith("warning: "))
+                .forEach(line -> program.complain(Escapes.line(line)));
+        return wait.reportStep(
+                cluster,
+                program,
+                Report.done(id + "\n", Json.object("id", id, "plan", answer.plan())),
+                new WaitOption.AwaitedStep(id, 1));
+    }
+}

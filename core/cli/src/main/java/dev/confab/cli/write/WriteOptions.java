@@ -1,0 +1,22 @@
+package dev.confab.cli.write;
+
+import dev.confab.cli.client.ApiRequest;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** What the history keeps beside a change.  */
+public final class WriteOptions {
+
+    @Option(names = "--because", paramLabel = "REASON", description = "Why, for the history.")
+    private String reason = "";
+
+    @Option(
+            names = "--as",
+            paramLabel = "AUTHOR",
+            description = "Who, for the history; by default the token's user, else your user name.")
+    private @Nullable String name;
+
+    public ApiRequest addTo(ApiRequest write) {
+        return write.with("because", reason).withText("as", name);
+    }
+}
