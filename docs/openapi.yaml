@@ -68,7 +68,9 @@ paths:
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /v1/keys/{namespace}/{key}:
-    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/key'}, {$ref: '#/components/parameters/atLeast'},
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/key'}, {$ref: '#/components/parameters/keyName'},
+                 {$ref: '#/components/parameters/atLeast'},
                  {$ref: '#/components/parameters/timeout'}]
     get:
       operationId: getKey
@@ -88,7 +90,7 @@ paths:
       parameters: [{name: expiresAfter, in: query, schema: {$ref: '#/components/schemas/Duration'}, description: Then the earlier value comes back.},
                    {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
                    {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
-      requestBody: {description: 'The value in UTF-8, whatever the Content-Type.', content: {text/plain: {schema: {type: string}}}}
+      requestBody: {description: 'The value, in the charset of its Content-Type, else in UTF-8.', content: {text/plain: {schema: {type: string}}}}
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
     delete:
       operationId: removeKey
@@ -112,7 +114,7 @@ paths:
       summary: The namespaces that the caller may read, sorted.
       parameters: [{name: in, in: query, schema: {type: string}, description: Only this namespace and those below it.},
                    {name: contents, in: query, schema: {type: boolean}, description: 'With values and rules, in pages of about 4 MiB.'},
-                   {name: after, in: query, schema: {type: string}, description: The next of the previous page.},
+                   {name: after, in: query, schema: {type: string}, description: The next of the previous page.}, {$ref: '#/components/parameters/pageBytes'},
                    {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
         '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/Namespaces'}}}}
@@ -127,7 +129,8 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Patch'}}}}
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/namespaces/{namespace}:
-    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
     get:
       operationId: getNamespace
       summary: All values of a namespace. Not found if it has never had a key.
@@ -152,13 +155,14 @@ paths:
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
     patch:
       operationId: mergeNamespace
-      summary: Sets these values and keeps the others.
+      summary: Sets these values and keeps the others, except that a list is replaced whole.
       parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
                    {$ref: '#/components/parameters/IfMatch'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Import'}}}}
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/layers/{namespace}:
-    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
     get:
       operationId: getLayers
       summary: What an application sees of a namespace, its parents and global. Needs READ on each layer that has keys.
@@ -175,7 +179,8 @@ paths:
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /v1/origins/{namespace}:
-    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
     get:
       operationId: getOrigins
       summary: For each key of the layers, which layers have it and which one counts.
@@ -185,7 +190,8 @@ paths:
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /v1/changes/{namespace}:
-    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
     get:
       operationId: getChanges
       summary: The commits of a namespace after a position, each once and in order.
@@ -194,7 +200,7 @@ paths:
         A wait also ends, without events, when `Confab-Connection` changes.
       parameters: [{name: after, in: query, schema: {$ref: '#/components/schemas/Position'}, description: The position of the previous answer.},
                    {name: key, in: query, schema: {type: string}, description: Only this key.},
-                   {name: prefix, in: query, schema: {type: string}, description: Only keys that begin with this.},
+                   {name: prefix, in: query, schema: {type: string}, description: Only keys that begin with this.}, {$ref: '#/components/parameters/pageBytes'},
                    {$ref: '#/components/parameters/wait'}]
       responses:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Changes'}}}}
@@ -204,26 +210,30 @@ paths:
     get:
       operationId: getAudit
       summary: The commits of all namespaces, newest first, with the changes that the caller may read.
-      parameters: [{$ref: '#/components/parameters/last'}, {$ref: '#/components/parameters/upTo'}, {$ref: '#/components/parameters/IfMatch'},
+      parameters: [{$ref: '#/components/parameters/last'}, {$ref: '#/components/parameters/upTo'}, {$ref: '#/components/parameters/pageBytes'},
+                   {$ref: '#/components/parameters/IfMatch'},
                    {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
         '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/Audit'}}}}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /v1/history/{namespace}:
-    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
     get:
       operationId: getHistory
       summary: The commits of a namespace, newest first.
       parameters: [{name: key, in: query, schema: {type: string}, description: Only those of this key.},
-                   {$ref: '#/components/parameters/last'}, {$ref: '#/components/parameters/upTo'}, {$ref: '#/components/parameters/IfMatch'},
+                   {$ref: '#/components/parameters/last'}, {$ref: '#/components/parameters/upTo'}, {$ref: '#/components/parameters/pageBytes'},
+                   {$ref: '#/components/parameters/IfMatch'},
                    {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
         '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/History'}}}}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /v1/differences/{namespace}:
-    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
     get:
       operationId: getDifference
       summary: Compares two moments of a namespace, or two namespaces. Takes either from or with.
@@ -236,7 +246,8 @@ paths:
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /v1/rollbacks/{namespace}:
-    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
     post:
       operationId: rollBack
       summary: Writes the values of an earlier moment as a new commit.
@@ -245,7 +256,8 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Rollback'}}}}
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/labels/{namespace}:
-    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
     get:
       operationId: listLabels
       summary: The names that revisions of a namespace were given.
@@ -267,7 +279,8 @@ paths:
       parameters: [{$ref: '#/components/parameters/label'}, {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}]
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/schemas/{namespace}:
-    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
     get:
       operationId: getSchema
       summary: The rules of a namespace, and the values that break them.
@@ -301,7 +314,8 @@ paths:
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /v1/pending/{pending}:
-    parameters: [{$ref: '#/components/parameters/pending'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/pending'}, {$ref: '#/components/parameters/pendingName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
     delete:
       operationId: cancelPending
       summary: Cancels a scheduled change, or the expiry of a temporary value.
@@ -351,7 +365,8 @@ paths:
       parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}]
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/sealing/{namespace}:
-    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
     put:
       operationId: seal
       summary: Seals a prefix for good, or rotates its key. Needs ADMIN.
@@ -362,7 +377,8 @@ paths:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/SealOutcome'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/reseals/{namespace}:
-    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
     post:
       operationId: reseal
       summary: Encrypts the plaintext under a sealed prefix, and lists the values on old keys.
@@ -450,6 +466,9 @@ components:
     namespace: {name: namespace, in: path, required: true, schema: {type: string}, description: Its slashes may be plain or escaped.}
     key: {name: key, in: path, required: true, schema: {type: string}, description: Its slashes must be escaped.}
     pending: {name: pending, in: path, required: true, schema: {type: string}, description: An id from the list.}
+    namespaceName: {name: namespaceName, in: query, schema: {type: string}, description: 'The namespace, if the path has a dash in its place. No proxy changes this form.'}
+    keyName: {name: keyName, in: query, schema: {type: string}, description: 'The key, if the path has a dash in its place. No proxy changes this form.'}
+    pendingName: {name: pendingName, in: query, schema: {type: string}, description: 'The id, if the path has a dash in its place. No proxy changes this form.'}
     id: {name: id, in: path, required: true, schema: {type: string}}
     action: {name: action, in: path, required: true, schema: {enum: [pause, resume, advance, promote, abort]}}
     atLeast: {name: atLeast, in: query, schema: {$ref: '#/components/schemas/Position'}, description: 'Waits until this node is that far, to read what another has written.'}
@@ -473,7 +492,7 @@ components:
       name: If-Match
       in: header
       schema: {type: string}
-      description: For a read and for a key, its ETag or *. For other writes, an ETag or position after which their namespaces must not have changed.
+      description: For a read and for a key, its ETag or *. For other writes, an ETag or position after which their namespaces must not have changed; for PUT and PATCH of a namespace also *, if it must exist.
     IfNoneMatch:
       name: If-None-Match
       in: header
@@ -525,7 +544,7 @@ components:
       properties:
         type:
           oneOf:
-            - {const: 'urn:confab:problem:bad-request', description: '400, 408: correct the request.'}
+            - {const: 'urn:confab:problem:bad-request', description: '400, 408, 415, 501: correct the request.'}
             - {const: 'urn:confab:problem:invalid-token', description: '401: get another token.'}
             - {const: 'urn:confab:problem:denied', description: '403: a right is missing.'}
             - {const: 'urn:confab:problem:not-found', description: '404'}
@@ -539,10 +558,10 @@ components:
             - {const: 'urn:confab:problem:other-epoch', description: '412: the position is of another cluster, or from before a restore.'}
             - {const: 'urn:confab:problem:too-large', description: '413, 414, 431: the limits are 16 MiB of body, 8 KiB of URL, 32 KiB of headers.'}
             - {const: 'urn:confab:problem:invalid-value', description: '422: a value breaks a rule.'}
-            - {const: 'urn:confab:problem:limit-exceeded', description: '422: a limit of the cluster.'}
+            - {const: 'urn:confab:problem:limit-exceeded', description: '422: a limit of the cluster, or an answer too large for the heap.'}
             - {const: 'urn:confab:problem:internal', description: '500: a bug; the log of the node has it.'}
             - {const: 'urn:confab:problem:no-quorum', description: '503: nothing was written; safe to retry.'}
-            - {const: 'urn:confab:problem:unavailable', description: '503: the node is starting, closing, busy or behind; retry, or ask another.'}
+            - {const: 'urn:confab:problem:unavailable', description: '503: the node is starting, closing, busy or behind, or cannot verify tokens; retry, or ask another.'}
             - {const: 'urn:confab:problem:outcome-unknown', description: '504: it may be committed, also later; retry only with a condition.'}
         title: {type: string}
         status: {type: integer}
@@ -636,7 +655,7 @@ components:
       changes: {type: array, items: {$ref: '#/components/schemas/Change', unevaluatedProperties: false}}}}
     Change: {type: object, required: [key], properties: {
       key: {type: string}, before: {type: string, description: Missing if it is added.}, after: {type: string, description: Missing if it is removed.}}}
-    VersionedChanges: {type: array, items: {$ref: '#/components/schemas/Change', required: [version], properties: {version: {type: integer}}, unevaluatedProperties: false}}
+    VersionedChanges: {type: array, items: {allOf: [{$ref: '#/components/schemas/Change'}], type: object, required: [version], properties: {version: {type: integer}}, unevaluatedProperties: false}}
     Commit: {type: object, required: [revision, time, author, reason], properties: {
       revision: {$ref: '#/components/schemas/Revision'}, time: {$ref: '#/components/schemas/Time'}, author: {type: string}, reason: {type: string}}}
 
@@ -663,9 +682,9 @@ components:
     Layers: {type: object, required: [namespace, layers, sealedLayers], properties: {
       namespace: {type: string}, layers: {$ref: '#/components/schemas/Texts', description: The one that wins first.},
       sealedLayers: {$ref: '#/components/schemas/Texts'}}}
-    LayeredValues: {$ref: '#/components/schemas/Layers', unevaluatedProperties: false, required: [values], properties: {
+    LayeredValues: {allOf: [{$ref: '#/components/schemas/Layers'}], type: object, unevaluatedProperties: false, required: [values], properties: {
       values: {$ref: '#/components/schemas/TextsByName'}}}
-    Origins: {$ref: '#/components/schemas/Layers', unevaluatedProperties: false, required: [keys], properties: {
+    Origins: {allOf: [{$ref: '#/components/schemas/Layers'}], type: object, unevaluatedProperties: false, required: [keys], properties: {
       keys: {type: object, additionalProperties: {$ref: '#/components/schemas/Origin'}}}}
     Origin: {type: object, additionalProperties: false, required: [layers], properties: {
       from: {type: string, description: The layer that counts.}, usedSpelling: {type: string, description: 'The spelling that counts, if it is another.'},
@@ -674,20 +693,20 @@ components:
     Changes: {type: object, additionalProperties: false, required: [position, events], properties: {
       position: {$ref: '#/components/schemas/Position', description: The after of the next request.}, sealed: {$ref: '#/components/schemas/Sealed'},
       events: {type: array, items: {oneOf: [{$ref: '#/components/schemas/CommitEvent'}, {$ref: '#/components/schemas/StateEvent'}]}}}}
-    CommitEvent: {$ref: '#/components/schemas/Commit', unevaluatedProperties: false, required: [kind, changes], properties: {
+    CommitEvent: {allOf: [{$ref: '#/components/schemas/Commit'}], type: object, unevaluatedProperties: false, required: [kind, changes], properties: {
       kind: {const: commit}, changes: {$ref: '#/components/schemas/VersionedChanges'}}}
     StateEvent: {description: Replaces all that the client has., type: object, additionalProperties: false, required: [kind, revision, time, values], properties: {
       kind: {const: state}, revision: {$ref: '#/components/schemas/Revision'}, time: {$ref: '#/components/schemas/Time'},
       values: {$ref: '#/components/schemas/TextsByName'}}}
     History: {type: object, additionalProperties: false, required: [commits], properties: {
       sealed: {$ref: '#/components/schemas/Sealed'}, next: {$ref: '#/components/schemas/Revision', description: The upTo of the next page.},
-      commits: {type: array, items: {$ref: '#/components/schemas/Commit', unevaluatedProperties: false, required: [node, changes], properties: {
+      commits: {type: array, items: {allOf: [{$ref: '#/components/schemas/Commit'}], type: object, unevaluatedProperties: false, required: [node, changes], properties: {
         node: {type: string}, rolledBackBy: {$ref: '#/components/schemas/Revision'}, changes: {$ref: '#/components/schemas/VersionedChanges'}}}}}}
     Audit: {type: object, additionalProperties: false, required: [commits], properties: {
       next: {$ref: '#/components/schemas/Revision', description: The upTo of the next page; this one may be empty though.},
-      commits: {type: array, items: {$ref: '#/components/schemas/Commit', unevaluatedProperties: false, required: [node, changes], properties: {
+      commits: {type: array, items: {allOf: [{$ref: '#/components/schemas/Commit'}], type: object, unevaluatedProperties: false, required: [node, changes], properties: {
         node: {type: string},
-        changes: {type: array, items: {$ref: '#/components/schemas/Change', unevaluatedProperties: false, required: [what, namespace], properties: {
+        changes: {type: array, items: {allOf: [{$ref: '#/components/schemas/Change'}], type: object, unevaluatedProperties: false, required: [what, namespace], properties: {
           what: {type: string, description: 'Such as value, label, grant or rollout.'}, namespace: {type: string}}}}}}}}}
     Labels: {type: object, additionalProperties: false, required: [namespace, labels], properties: {
       namespace: {type: string}, labels: {type: object, additionalProperties: {$ref: '#/components/schemas/Revision'}}}}
@@ -698,14 +717,14 @@ components:
     Pending: {type: object, required: [id, due, revision, author, node, reason, namespaces], properties: {
       id: {type: string}, due: {$ref: '#/components/schemas/Time'}, revision: {$ref: '#/components/schemas/Revision'}, author: {type: string},
       node: {type: string}, reason: {type: string}, namespaces: {$ref: '#/components/schemas/Texts'}}}
-    Expiry: {$ref: '#/components/schemas/Pending', unevaluatedProperties: false, required: [namespace, key], properties: {
+    Expiry: {allOf: [{$ref: '#/components/schemas/Pending'}], type: object, unevaluatedProperties: false, required: [namespace, key], properties: {
       namespace: {type: string}, key: {type: string}, restores: {type: string, description: The value that comes back.},
       sealed: {$ref: '#/components/schemas/Sealed'}}}
-    Scheduled: {$ref: '#/components/schemas/Pending', unevaluatedProperties: false, required: [changes], properties: {
+    Scheduled: {allOf: [{$ref: '#/components/schemas/Pending'}], type: object, unevaluatedProperties: false, required: [changes], properties: {
       changes: {$ref: '#/components/schemas/Texts', description: For people.}}}
     Rollouts: {type: object, additionalProperties: false, required: [rollouts], properties: {
       rollouts: {type: array, items: {$ref: '#/components/schemas/Rollout'}}}}
-    Rollout: {$ref: '#/components/schemas/Notice', unevaluatedProperties: false,
+    Rollout: {allOf: [{$ref: '#/components/schemas/Notice'}], type: object, unevaluatedProperties: false,
       required: [phase, step, steps, labels, observationMillis, started, reason, revision, note, summary, differences, nodes, otherNodes], properties: {
       phase: {enum: [running, paused, promoted, aborted]}, step: {type: integer, description: From 1; 0 before the first.},
       steps: {$ref: '#/components/schemas/Texts'}, labels: {$ref: '#/components/schemas/TextsByName'}, observationMillis: {type: integer},
@@ -723,7 +742,7 @@ components:
       applied: {$ref: '#/components/schemas/Texts'}, rejecting: {$ref: '#/components/schemas/TextsByName', description: With the reason.},
       pending: {$ref: '#/components/schemas/Texts'}, silent: {$ref: '#/components/schemas/Texts'},
       vanished: {$ref: '#/components/schemas/Texts', description: They stopped answering within the last hour without leaving.},
-      restarts: {type: array, items: {$ref: '#/components/schemas/Restart', unevaluatedProperties: false, required: [node], properties: {
+      restarts: {type: array, items: {allOf: [{$ref: '#/components/schemas/Restart'}], type: object, unevaluatedProperties: false, required: [node], properties: {
         node: {type: string}}}}}}
     Restart: {description: A key that takes effect only after a restart. Its bean ends with (possibly) if that is not certain., type: object, required: [namespace, key, bean], properties: {
       namespace: {type: string}, key: {type: string}, bean: {type: string}}}

@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
@@ -134,8 +133,8 @@ final class UrlTest {
                     exchange.sendResponseHeaders(502, -1);
                     return;
                 }
-                Response answer = node.send(new ApiRequest(
-                        "GET", exchange.getRequestURI().getRawPath(), List.of(), Map.of(), Optional.empty()));
+                Response answer = node.send(
+                        ApiRequest.get(exchange.getRequestURI().getRawPath().substring("/v1/".length())));
                 exchange.getResponseHeaders().set("Confab-Position", Token.NOWHERE.toString());
                 exchange.sendResponseHeaders(answer.status(), 0);
                 exchange.getResponseBody().write(answer.body());

@@ -21,9 +21,14 @@ public final class ApiServer implements AutoCloseable {
     private static final Log log = Log.of(ApiServer.class);
     private static final String NAME = "confab-http-api";
 
-    /** A connection stays open longer than load balancers keep theirs, and an answer may take longer than the longest wait. */
+    /** A connection stays open longer than load balancers keep theirs, and an answer may take longer than the longest wait. The {@link AnswerBudget} bounds unread answers. */
     private static final HttpLimits LIMITS = new HttpLimits(
-            Duration.ofSeconds(10), Duration.ofMinutes(11), Waits.TIME_MAX.plusMinutes(3), 2_048, Waits.WAITS_MAX);
+            Duration.ofSeconds(10),
+            Duration.ofMinutes(11),
+            Waits.TIME_MAX.plusMinutes(3),
+            2_048,
+            Waits.WAITS_MAX,
+            Long.MAX_VALUE);
 
     private final ApiOptions options;
     private final FileTokens tokens;
@@ -60,7 +65,7 @@ public final class ApiServer implements AutoCloseable {
 
     /** Answers requests from now on. */
     public void serve(Confab confab, Node node) {
-        Operations served = new Operations(confab, node, Waits.WAITS_MAX);
+        Operations served = new Operations(confab, node, Waits.WAITS_MAX, AnswerBudget.ofHeap());
         operations = served;
         listener.serve(new Authenticator(confab, node, tokens, served));
         var unused = files.scheduleWithFixedDelay(this::readFiles, 1, 1, TimeUnit.SECONDS);

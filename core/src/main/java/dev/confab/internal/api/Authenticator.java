@@ -6,6 +6,7 @@ import dev.confab.internal.http.HttpHandler;
 import dev.confab.internal.http.Request;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.node.Node;
+import dev.confab.internal.text.ReleasedText;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
@@ -19,7 +20,16 @@ record Authenticator(Confab confab, Node node, FileTokens tokens, Operations ope
     public CompletableFuture<Response> answer(Request request) {
         return caller(request)
                 .thenCompose(caller -> operations.answer(request, caller))
-                .exceptionally(Operations::failed);
+                .exceptionally(Authenticator::failed);
+    }
+
+    /** After a 401 a client would throw away a token that may be good. The leader's verdict arrives as a text. */
+    private static Response failed(Throwable failure) {
+        Problem problem = Problem.of(failure);
+        boolean isUnjudged = problem.type() == Problem.Type.INVALID_TOKEN
+                && (ReleasedText.TOKEN_NOT_VERIFIED.begins(problem.detail())
+                        || ReleasedText.TOKEN_KEYS_MISSING.begins(problem.detail()));
+        return Operations.failed(isUnjudged ? new Problem(Problem.Type.UNAVAILABLE, problem.detail()) : failure);
     }
 
     @Override
@@ -54,5 +64,10 @@ record Authenticator(Confab confab, Node node, FileTokens tokens, Operations ope
 
     private static CompletableFuture<ApiCaller> refused(String why) {
         return CompletableFuture.failedFuture(new InvalidTokenException(why));
+    }
+
+    @Override
+    public boolean requiresHost() {
+        return true;
     }
 }

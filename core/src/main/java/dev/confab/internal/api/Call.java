@@ -19,24 +19,36 @@ import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Tokens;
 import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.Token;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.IllegalCharsetNameException;
+import java.nio.charset.UnsupportedCharsetException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** One request while it is answered: who asks for what, and the one state from which it is read. One thread at a time. */
 final class Call {
+    /** About what an entry takes in a sorted map or a view, besides its texts. */
+    private static final int ENTRY_BYTES = 100;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
+    private static final Pattern CHARSET = Pattern.compile("(?i)(?![^;]*json).*?;\\s*+charset=\"?([^\";\\s]++).*");
 
     /**
      * What the calls of one node share.
      *
      * @param bodies those that are being sent, by what was asked for
      */
-    record Scope(Confab confab, Node node, Cache<String, byte[]> bodies) {}
+    record Scope(Confab confab, Node node, Cache<String, byte[]> bodies, AnswerBudget budget) {}
 
     private final Scope scope;
     private final Request request;
@@ -45,6 +57,7 @@ final class Call {
     private final Optional<Duration> timeout;
     private State state = State.EMPTY;
     private Token position = Token.NOWHERE;
+    private long takenBytes;
     private byte[] body = new byte[0];
 
     Call(Scope scope, Request request, Query query, ApiCaller caller) {
@@ -199,21 +212,71 @@ final class Call {
         if (!request.header("content-encoding").orElse("identity").equalsIgnoreCase("identity")) {
             throw new IllegalArgumentException("the body must not be compressed");
         }
+        if (request.header("content-range").isPresent()) { // RFC 9110, section 14.5
+            throw new IllegalArgumentException("the body must be whole, but has a Content-Range; nothing was written");
+        }
         return request.body().get().thenAccept(bytes -> body = bytes);
     }
 
+    /** The body in the charset that it names, else in UTF-8. JSON has no such parameter (RFC 8259, section 11). */
     String bodyText() {
-        return Query.utf8("the body", body);
+        Matcher named = CHARSET.matcher(request.header("content-type").orElse(""));
+        try {
+            return Query.text("the body", body, named.matches() ? Charset.forName(named.group(1)) : UTF_8);
+        } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
+            throw Problem.ofServer(415, "the charset " + JsonObject.quoted(named.group(1)) + " is unknown; send UTF-8");
+        }
     }
 
     /** The body, which may have no other members than that record. */
     <T extends Record> T body(Class<T> type) {
-        return JsonObject.parse(bodyText(), caller.ownsNode() ? Integer.MAX_VALUE : ApiLimits.BODY_VALUES_MAX)
+        return JsonObject.parse(
+                        Query.text("the body", body, UTF_8),
+                        caller.ownsNode() ? Integer.MAX_VALUE : ApiLimits.BODY_VALUES_MAX)
                 .asExactly(type);
     }
 
-    static Response ok(Record json) {
-        return Response.of(200, Response.JSON, Json.line(json));
+    /** Takes that much of the {@link AnswerBudget} until the answer is made, or throws the refusal. */
+    void reserve(long bytes) {
+        scope.budget.take(bytes, takenBytes);
+        takenBytes += bytes;
+    }
+
+    /** Reserves what a list of so many entries takes; their texts are shared with the state. */
+    void reserveEntries(long count) {
+        reserve(count * ENTRY_BYTES);
+    }
+
+    /** Returns a copy of the values of a namespace, within the budget. */
+    SortedMap<String, String> values(String namespace) {
+        reserveEntries(state.namespace(namespace).size());
+        return state.namespace(namespace).toMap();
+    }
+
+    /** Gives back all that was reserved. From now on only the body counts, if there is one. */
+    void onAnswered(@Nullable Response response) {
+        if (response != null) {
+            scope.budget.keepUntil(response.body(), request.client().served());
+        }
+        scope.budget.release(takenBytes);
+        takenBytes = 0;
+    }
+
+    /** The answer to a write is never refused, since the client would take the write for failed. */
+    Response ok(Record view) {
+        return query.isRead()
+                ? new Response(200, Map.of("Content-Type", Response.JSON), json(view))
+                : Response.of(200, Response.JSON, Json.line(view));
+    }
+
+    /** Measures the JSON first, so that it is refused before it takes the heap, and is allocated once. */
+    byte[] json(Record view) {
+        long[] length = {1};
+        Json.write(view, piece -> length[0] += piece.getBytes(UTF_8).length);
+        reserve(length[0]);
+        ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(length[0]));
+        Json.write(view, piece -> bytes.put(piece.getBytes(UTF_8)));
+        return bytes.put((byte) '\n').array();
     }
 
     /**
@@ -221,9 +284,8 @@ final class Call {
      *
      * @param version what the body depends on besides the URL
      */
-    Response shared(String contentType, Object version, Supplier<String> text) {
-        byte[] bytes = scope.bodies.get(
-                version + " " + request.target(), absent -> text.get().getBytes(UTF_8));
+    Response shared(String contentType, Object version, Supplier<byte[]> content) {
+        byte[] bytes = scope.bodies.get(version + " " + request.target(), absent -> content.get());
         return new Response(200, Map.of("Content-Type", contentType), bytes);
     }
 

@@ -4,7 +4,6 @@ import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.EventPage;
 import dev.confab.internal.api.message.HistoryMessages.EventView;
 import dev.confab.internal.http.Response;
-import dev.confab.internal.json.Json;
 import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
@@ -56,6 +55,11 @@ final class Changes implements Poll {
             known = call.position();
             return answer(from, () -> List.of(completeState()));
         }
+        List<RecentCommit> page = firstPage(commits);
+        if (page.size() < commits.size()) {
+            known = call.position(page.get(page.size() - 1).revision());
+            return answer(from, () -> page.stream().map(this::event).toList());
+        }
         known = from.revision() > call.state().revision() ? from : call.position();
         boolean hasNews =
                 !commits.isEmpty() || connection != call.node().nodeHealth().connection();
@@ -84,16 +88,34 @@ final class Changes implements Poll {
                 .toList();
     }
 
+    private List<RecentCommit> firstPage(List<RecentCommit> commits) {
+        int count = 0;
+        for (long left = call.pageBytes(); count < commits.size() && left >= 0; count++) {
+            RecentCommit recent = commits.get(count);
+            for (int index : recent.grouped().byKey(namespace).values()) {
+                Change change = recent.commit().changes().get(index);
+                left -= change.key().length()
+                        + change.value().orElse("").length()
+                        + recent.replaced(index)
+                                .map(VersionedValue::value)
+                                .orElse("")
+                                .length();
+            }
+        }
+        return commits.subList(0, count);
+    }
+
     private Response answer(Token from, Supplier<List<EventView>> events) {
         return call.shared(
                 Response.JSON,
                 List.of(from, known),
-                () -> Json.line(
+                () -> call.json(
                         new EventPage(known.toString(), call.state().seals().covers(namespace), events.get())));
     }
 
     private EventView event(RecentCommit recent) {
         Commit commit = recent.commit();
+        call.reserveEntries(recent.grouped().byKey(namespace).size());
         List<ChangeView> changes = new ArrayList<>();
         recent.grouped().byKey(namespace).forEach((key, index) -> {
             if (isWatched.test(key)) {
@@ -116,7 +138,7 @@ final class Changes implements Poll {
     }
 
     private EventView completeState() {
-        Map<String, String> values = call.state().namespace(namespace).toMap();
+        Map<String, String> values = call.values(namespace);
         values.keySet().removeIf(isWatched.negate());
         return new EventView(
                 "state",

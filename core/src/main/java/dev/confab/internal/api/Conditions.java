@@ -95,6 +95,19 @@ record Conditions(Call call, Optional<String> ifMatch, Optional<String> ifNoneMa
         });
     }
 
+    /** As {@link #revision}, where {@code If-Match: *} asks only that the namespace exists. Once it has had a key, it does for good. */
+    Optional<Long> revisionOf(String namespace) {
+        if (!ifMatch.equals(Optional.of(ANY)) || ifNoneMatch.isPresent()) {
+            return revision();
+        }
+        call.confab().sync().join();
+        call.refresh();
+        if (call.state().namespace(namespace).revision() == 0) {
+            throw failed();
+        }
+        return Optional.empty();
+    }
+
     /** Refuses a condition that the write would ignore. */
     void requireNone() {
         if (isGiven()) {

@@ -6,7 +6,6 @@ import dev.confab.history.AuditEntry;
 import dev.confab.history.AuditPage;
 import dev.confab.history.Comparison;
 import dev.confab.history.HistoryPage;
-import dev.confab.history.HistoryRange;
 import dev.confab.history.PastCommit;
 import dev.confab.history.PastView;
 import dev.confab.internal.api.message.HistoryMessages.AuditView;
@@ -24,21 +23,27 @@ import java.util.Optional;
 
 /** Reads the past as it is stored. */
 final class HistoryOperations {
-    /** How many commits one request looks through for those that the caller may read. */
-    static final int SCANNED_MAX = 5_000;
-
-    private static final int PAGE_MIN = 50;
 
     private HistoryOperations() {}
 
     static Record history(Call call) {
         String namespace = call.readableNamespace();
-        HistoryPage page =
-                call.node().history().page(namespace, call.query().find("key").orElse(null), range(call));
-        return new CommitPage(
-                call.state().seals().covers(namespace),
-                page.commits().stream().map(HistoryOperations::commit).toList(),
-                page.next().map(HistoryRange::upTo));
+        String key = call.query().find("key").orElse(null);
+        List<CommitView> commits = new ArrayList<>();
+        HistoryPager pager = new HistoryPager(call, namespace, key);
+        while (pager.hasRoom()) {
+            HistoryPage page = call.node().history().page(namespace, key, pager.nextPiece());
+            page.commits().forEach(past -> {
+                if (pager.admit(
+                        past.revision(),
+                        past.changes().stream()
+                                .map(step -> new ChangeView(step.key(), step.oldValue(), step.newValue())))) {
+                    commits.add(commit(past));
+                }
+            });
+            pager.goOnAt(page.next());
+        }
+        return new CommitPage(call.state().seals().covers(namespace), commits, pager.next());
     }
 
     private static CommitView commit(PastCommit commit) {
@@ -57,29 +62,27 @@ final class HistoryOperations {
 
     /** The commits of all namespaces, each with the changes that the caller may read. Those without any are left out. */
     static Record audit(Call call) {
-        HistoryRange asked = range(call);
         boolean readsAll = call.mayRead(Grant.EVERYTHING);
         List<AuditedCommit> commits = new ArrayList<>();
-        Optional<HistoryRange> next = Optional.of(
-                readsAll ? asked : new HistoryRange(0, asked.upTo(), Math.max(PAGE_MIN, asked.commitsMax())));
-        for (int scanned = 0; next.isPresent() && commits.size() < asked.commitsMax() && scanned < SCANNED_MAX; ) {
-            AuditPage page = call.confab().audit(next.get());
-            scanned += next.get().commitsMax();
+        HistoryPager pager = new HistoryPager(call, null, null);
+        while (pager.hasRoom()) {
+            AuditPage page = call.confab().audit(pager.nextPiece());
             for (AuditEntry entry : page.entries()) {
                 List<AuditChange> changes = entry.changes().stream()
                         .filter(change -> readsAll || mayRead(call, change))
                         .toList();
-                if (entry.isCommitted() && (readsAll || !changes.isEmpty())) {
-                    if (commits.size() == asked.commitsMax()) {
-                        return new AuditView(commits, Optional.of(entry.revision()));
-                    }
+                if (entry.isCommitted()
+                        && (readsAll || !changes.isEmpty())
+                        && pager.admit(
+                                entry.revision(),
+                                changes.stream().map(one -> new ChangeView(one.key(), one.before(), one.after())))) {
                     commits.add(new AuditedCommit(
                             entry.revision(), entry.time(), entry.author(), entry.node(), entry.reason(), changes));
                 }
             }
-            next = page.next();
+            pager.goOnAt(page.next());
         }
-        return new AuditView(commits, next.map(HistoryRange::upTo));
+        return new AuditView(commits, pager.next());
     }
 
     /** Scheduled changes and rollouts have no namespace in the audit, since they may concern several. */
@@ -88,16 +91,6 @@ final class HistoryOperations {
                 change.namespace().isEmpty() || SystemNamespaces.isReserved(change.namespace())
                         ? Grant.EVERYTHING
                         : change.namespace());
-    }
-
-    private static HistoryRange range(Call call) {
-        long last = call.query().number("last").orElse(20L);
-        if (last < 1 || last > 1_000) {
-            throw new IllegalArgumentException("last must be 1 to 1000, was " + last);
-        }
-        return HistoryRange.last((int) last)
-                .upTo(Math.min(
-                        call.state().revision(), call.query().number("upTo").orElse(Long.MAX_VALUE)));
     }
 
     static Record difference(Call call) {
@@ -111,11 +104,7 @@ final class HistoryOperations {
                     "expected either the parameter from, perhaps with to, or the parameter with");
         }
         Comparison comparison = other.isPresent()
-                ? Comparison.of(
-                        namespace,
-                        state.namespace(namespace).toMap(),
-                        other.get(),
-                        state.namespace(other.get()).toMap())
+                ? Comparison.of(namespace, call.values(namespace), other.get(), call.values(other.get()))
                 : Comparison.of(at(call, namespace, from), at(call, namespace, to));
         boolean isSealed = state.seals().covers(namespace)
                 || other.filter(state.seals()::covers).isPresent();
@@ -126,6 +115,8 @@ final class HistoryOperations {
     private static PastView at(Call call, String namespace, Optional<String> moment) {
         long revision = moment.map(text -> revision(call, namespace, text))
                 .orElse(call.state().revision());
+        call.reserve(call.node().history().recordBytesAt(namespace, revision));
+        call.reserveEntries(2L * call.state().namespace(namespace).size());
         return call.node().history().at(namespace, revision);
     }
 

@@ -27,7 +27,7 @@ final class Imports {
         Map<String, String> values = call.body(ImportBody.class).values();
         Write write = new Write(call).requireWrite(namespace, values.keySet());
         ConfigMap map = call.author().map(namespace);
-        Optional<Long> revision = Conditions.of(call).revision();
+        Optional<Long> revision = Conditions.of(call).revisionOf(namespace);
         revision.ifPresent(seen -> write.requireUnchanged(List.of(namespace), seen));
         return write.run(
                 () -> map.dryRunImport(values, mode),

@@ -34,10 +34,12 @@ public final class KeySearch {
             if (search.chars > call.pageBytes()) {
                 return search.result(last);
             }
+            int before = search.matches.size();
             search.add(
                     name,
                     call.state().seals().covers(name),
                     call.state().namespace(name).toMap());
+            call.reserveEntries(search.matches.size() - before);
             last = Optional.of(name);
         }
         return search.result(Optional.empty());

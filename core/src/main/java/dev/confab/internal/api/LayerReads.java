@@ -40,9 +40,7 @@ final class LayerReads {
                     return Optional.of(Reads.values(
                             call,
                             revision,
-                            () -> LayeredValues.of(layers, Keyring.EMPTY, state)
-                                    .values()
-                                    .toMap(),
+                            () -> merged(call, layers, 2).values().toMap(),
                             values -> new LayersView(
                                     call.readableNamespace(), layers.namespaces(), sealed(call, layers), values)));
                 },
@@ -53,7 +51,7 @@ final class LayerReads {
     static Record origins(Call call) {
         Layers layers = layers(call);
         requireReadable(call, layers);
-        LayeredValues values = LayeredValues.of(layers, Keyring.EMPTY, call.state());
+        LayeredValues values = merged(call, layers, 3);
         Map<String, KeyOrigin> keys = new TreeMap<>();
         layers.namespaces()
                 .forEach(layer -> call.state()
@@ -61,6 +59,13 @@ final class LayerReads {
                         .keys()
                         .forEach(key -> keys.computeIfAbsent(key, absent -> origin(values, key))));
         return new OriginsView(call.readableNamespace(), layers.namespaces(), sealed(call, layers), keys);
+    }
+
+    private static LayeredValues merged(Call call, Layers layers, long entriesPerKey) {
+        layers.namespaces()
+                .forEach(name -> call.reserveEntries(
+                        entriesPerKey * call.state().namespace(name).size()));
+        return LayeredValues.of(layers, Keyring.EMPTY, call.state());
     }
 
     private static KeyOrigin origin(LayeredValues values, String key) {

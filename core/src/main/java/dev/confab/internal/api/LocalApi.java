@@ -23,7 +23,7 @@ public final class LocalApi implements AutoCloseable {
         Node node = NodeAccess.CONFAB.get().node(confab);
         Caller byCertificate =
                 node.permissions().voters().isSet() ? node.permissions().self() : null;
-        this.operations = new Operations(confab, node, Waits.WAITS_MAX);
+        this.operations = new Operations(confab, node, Waits.WAITS_MAX, new AnswerBudget(Long.MAX_VALUE));
         this.caller = new MemberCaller(
                 author,
                 principals.isEmpty()
@@ -33,7 +33,10 @@ public final class LocalApi implements AutoCloseable {
 
     /** Blocks until the operation has ended. */
     public Response answer(Request request) {
-        return operations.answer(request, caller).join();
+        return operations
+                .answer(request, caller)
+                .exceptionally(Operations::failed)
+                .join();
     }
 
     @Override

@@ -36,21 +36,20 @@ final class Operations {
     private final Workers writes = new Workers("confab-http-api-writes", BLOCKING_MAX, QUEUED_MAX);
     private final InFlight inFlight = new InFlight();
 
-    Operations(Confab confab, Node node, int waitsMax) {
+    Operations(Confab confab, Node node, int waitsMax, AnswerBudget budget) {
         this.scope = new Call.Scope(
                 confab,
                 node,
-                Caffeine.newBuilder().executor(Runnable::run).weakValues().build());
+                Caffeine.newBuilder().executor(Runnable::run).weakValues().build(),
+                budget);
         this.waits = new Waits(node, waitsMax);
     }
 
-    /** Does not block, and the future does not fail. */
+    /** Does not block, and the future fails with what {@link #failed} takes. */
     CompletableFuture<Response> answer(Request request, ApiCaller caller) {
         return inFlight.run(
-                        () -> CompletableFuture.completedFuture(request)
-                                .thenComposeAsync(same -> route(same, caller), reads),
-                        Waits::closing)
-                .exceptionally(Operations::failed);
+                () -> CompletableFuture.completedFuture(request).thenComposeAsync(same -> route(same, caller), reads),
+                Waits::closing);
     }
 
     static Response failed(Throwable failure) {
@@ -82,7 +81,10 @@ final class Operations {
         if (!route.get().path().equals(Routes.CALLER)) {
             call.requireAnyRight();
         }
-        return start(route.get(), call).thenApply(call::withHeaders);
+        return CompletableFuture.completedFuture(call)
+                .thenCompose(same -> start(route.get(), call))
+                .whenComplete((response, failure) -> call.onAnswered(response))
+                .thenApply(call::withHeaders);
     }
 
     private CompletableFuture<Response> start(Route route, Call call) {

@@ -8,6 +8,7 @@ import dev.confab.settings.ValueType;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,11 +31,13 @@ final class Query {
 
     private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");
 
+    private final Route route;
     private final Matcher path;
     private final Map<String, List<String>> values = new HashMap<>();
 
     /** Refuses a parameter that the route does not have: a mistyped {@code dryRun} must not write. */
     Query(Route route, URI target) {
+        this.route = route;
         this.path = route.pattern().matcher(target.getRawPath());
         if (!path.matches()) {
             throw new IllegalStateException(route.path() + " is another route");
@@ -53,8 +56,21 @@ final class Query {
         }
     }
 
-    /** A part of the path. */
+    /** Whether the request changes nothing. */
+    boolean isRead() {
+        return route.isRead() || is("dryRun");
+    }
+
+    /** A part of the path. Proxies decode and tidy paths, so a dash may stand for a name that is in the query. */
     String part(String name) {
+        Optional<String> named = find(name + "Name");
+        if (named.isPresent()) {
+            if (!path.group(name).equals("-")) {
+                throw new IllegalArgumentException(
+                        "with " + name + "Name the path must have a dash in place of the " + name);
+            }
+            return named.get();
+        }
         if (("/" + path.group(name) + "/").contains("//")) { // as an unset variable of a shell makes it
             throw new IllegalArgumentException("the " + name
                     + " must have no empty segment and no slash at its ends; if it does, write its slashes as %2F");
@@ -158,18 +174,19 @@ final class Query {
                         + " characters from an earlier answer, not a revision number; was " + JsonObject.quoted(text)));
     }
 
-    /** Decodes bytes as UTF-8, and refuses others instead of replacing them. */
-    static String utf8(String what, byte[] bytes) {
+    /** Decodes bytes, and refuses malformed ones instead of replacing them. */
+    static String text(String what, byte[] bytes, Charset charset) {
         try {
-            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(what + " must be UTF-8 text, but is not; send binary data as Base64", e);
+            throw new IllegalArgumentException(
+                    what + " must be " + charset + " text, but is not; send binary data as Base64", e);
         }
     }
 
     private static String decoded(String text) {
         return ESCAPES.matcher(text)
                 .replaceAll(escapes -> Matcher.quoteReplacement(
-                        utf8("the URL", HexFormat.of().parseHex(escapes.group().replace("%", "")))));
+                        text("the URL", HexFormat.of().parseHex(escapes.group().replace("%", "")), UTF_8)));
     }
 }

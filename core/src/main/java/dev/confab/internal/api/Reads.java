@@ -1,5 +1,7 @@
 package dev.confab.internal.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.confab.format.ConfigFormat;
 import dev.confab.internal.api.TaggedRead.Resource;
 import dev.confab.internal.api.message.ValueMessages.KeyView;
@@ -8,6 +10,7 @@ import dev.confab.internal.api.message.ValueMessages.NamespacePage;
 import dev.confab.internal.api.message.ValueMessages.NamespaceView;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.state.NameRules;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
@@ -26,6 +29,9 @@ import java.util.function.Supplier;
 final class Reads {
     /** After so many bytes of keys and values, a list of namespaces goes on with the next page. */
     static final long PAGE_BYTES = 4 << 20;
+
+    /** A growing buffer, its text, and the bytes of that. */
+    private static final int RENDERED_COPIES = 4;
 
     private Reads() {}
 
@@ -57,19 +63,23 @@ final class Reads {
                     key,
                     "the API decrypts nothing; read it without format=text, or with confab get --key-file");
         }
-        return new Resource(stored.revision(), Response.TEXT, stored::value);
+        return new Resource(stored.revision(), Response.TEXT, () -> {
+            call.reserve(NameRules.utf8Bytes(stored.value()));
+            return stored.value().getBytes(UTF_8);
+        });
     }
 
     private static Resource json(Call call, String namespace, String key, VersionedValue stored) {
-        return Resource.json(
+        return new Resource(
                 stored.revision(),
-                () -> new KeyView(
+                Response.JSON,
+                () -> call.json(new KeyView(
                         namespace,
                         key,
                         stored.value(),
                         stored.version(),
                         stored.revision(),
-                        call.state().seals().isCiphertext(namespace, stored.value())));
+                        call.state().seals().isCiphertext(namespace, stored.value()))));
     }
 
     static Poll namespace(Call call) {
@@ -85,7 +95,7 @@ final class Reads {
                             : Optional.of(values(
                                     call,
                                     revision(state, name),
-                                    namespace::toMap,
+                                    () -> call.values(name),
                                     values -> new NamespaceView(
                                             name, state.seals().covers(name), values)));
                 },
@@ -110,15 +120,25 @@ final class Reads {
             Supplier<Map<String, String>> values,
             Function<Map<String, String>, Record> view) {
         return switch (call.query().find("format").orElse("")) {
-            case "" -> Resource.json(revision, () -> view.apply(values.get()));
+            case "" -> new Resource(revision, Response.JSON, () -> call.json(view.apply(values.get())));
             case "properties" ->
-                new Resource(revision, Response.TEXT, () -> ConfigFormat.PROPERTIES.render(values.get()));
-            case "yaml" -> new Resource(revision, "application/yaml", () -> ConfigFormat.YAML.render(values.get()));
-            case "json" -> new Resource(revision, Response.JSON, () -> ConfigFormat.JSON.render(values.get()));
+                new Resource(revision, Response.TEXT, () -> file(call, ConfigFormat.PROPERTIES, values.get()));
+            case "yaml" ->
+                new Resource(revision, "application/yaml", () -> file(call, ConfigFormat.YAML, values.get()));
+            case "json" -> new Resource(revision, Response.JSON, () -> file(call, ConfigFormat.JSON, values.get()));
             default ->
                 throw new IllegalArgumentException("format must be properties, yaml or json, was "
                         + JsonObject.quoted(call.query().require("format")));
         };
+    }
+
+    private static byte[] file(Call call, ConfigFormat format, Map<String, String> values) {
+        call.reserveEntries(values.size());
+        call.reserve(RENDERED_COPIES
+                * values.entrySet().stream()
+                        .mapToLong(entry -> NameRules.utf8Bytes(entry.getKey()) + NameRules.utf8Bytes(entry.getValue()))
+                        .sum());
+        return format.render(values).getBytes(UTF_8);
     }
 
     /** Lists those that the caller may read. With their contents, it also lists those that have only a schema. */
@@ -126,10 +146,11 @@ final class Reads {
         State state = call.state();
         boolean hasContents = call.query().is("contents");
         List<ListedNamespace> listed = new ArrayList<>();
+        long pageBytes = call.query().number("pageBytes").orElse(hasContents ? PAGE_BYTES : Long.MAX_VALUE);
         long bytes = 0;
         String last = null;
         for (String name : names(call, call.query().find("in"), hasContents)) {
-            if (bytes > PAGE_BYTES) {
+            if (bytes > pageBytes) {
                 return new NamespacePage(listed, Optional.ofNullable(last));
             }
             Namespace values = state.namespace(name);
@@ -138,9 +159,9 @@ final class Reads {
                     name,
                     values.size(),
                     state.seals().covers(name),
-                    hasContents ? Optional.of(values.toMap()) : Optional.empty(),
+                    hasContents ? Optional.of(call.values(name)) : Optional.empty(),
                     hasContents ? Optional.of(rules.toMap()) : Optional.empty()));
-            bytes += hasContents ? values.bytes() + rules.bytes() : 0;
+            bytes += name.length() + (hasContents ? values.bytes() + rules.bytes() : 0);
             last = name;
         }
         return new NamespacePage(listed, Optional.empty());

@@ -56,7 +56,7 @@ final class RolloutOperations {
             public @Nullable Response poll(boolean isLast) {
                 RolloutRecord rollout = readable(call);
                 return isLast || !rollout.progress().phase().isOpen()
-                        ? Call.ok(view(call, call.confab().rollout(rollout.id()).status()))
+                        ? call.ok(view(call, call.confab().rollout(rollout.id()).status()))
                         : null;
             }
 

@@ -47,7 +47,7 @@ record Route(
      * @param parameters their names, with blanks between them
      */
     static Route json(String line, String parameters, Kind kind, Function<Call, Record> handler) {
-        return of(line, parameters, kind, call -> isLast -> Call.ok(handler.apply(call)));
+        return of(line, parameters, kind, call -> isLast -> call.ok(handler.apply(call)));
     }
 
     /** As {@link #json}, for an answer that changes only with the node's position, which is its ETag. */
@@ -57,7 +57,7 @@ record Route(
                     handler.apply(call); // a denial or an error comes before the conditions: RFC 9110, section 13.2.1
             return Objects.requireNonNullElseGet(
                     Conditions.of(call).answerWithoutBody(call.position()),
-                    () -> Conditions.tagged(Call.ok(json), call.position()));
+                    () -> Conditions.tagged(call.ok(json), call.position()));
         });
     }
 
@@ -65,7 +65,10 @@ record Route(
         String[] parts = line.split(" ", 2);
         String regex =
                 parts[1].replaceAll("\\{(namespace|pending)}", "(?<$1>.+)").replaceAll("\\{(\\w+)}", "(?<$1>[^/]+)");
-        List<String> names = Stream.of(parameters.split(" ", -1))
+        Stream<String> outOfPath = Stream.of("namespace", "key", "pending")
+                .filter(part -> line.contains("{" + part + "}"))
+                .map(part -> part + "Name");
+        List<String> names = Stream.concat(Stream.of(parameters.split(" ", -1)), outOfPath)
                 .filter(name -> !name.isEmpty())
                 .toList();
         return new Route(parts[0], parts[1], names, kind, handler, Pattern.compile(regex));

@@ -1,7 +1,6 @@
 package dev.confab.internal.api;
 
 import dev.confab.internal.http.Response;
-import dev.confab.internal.json.Json;
 import dev.confab.model.Token;
 import java.util.List;
 import java.util.Optional;
@@ -20,11 +19,7 @@ record TaggedRead(Call call, List<String> namespaces, Supplier<Optional<TaggedRe
      *
      * @param revision of its last change
      */
-    record Resource(long revision, String contentType, Supplier<String> body) {
-        static Resource json(long revision, Supplier<Record> json) {
-            return new Resource(revision, Response.JSON, () -> Json.line(json.get()));
-        }
-    }
+    record Resource(long revision, String contentType, Supplier<byte[]> body) {}
 
     @Override
     public @Nullable Response poll(boolean isLast) {

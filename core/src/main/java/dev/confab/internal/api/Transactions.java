@@ -33,6 +33,13 @@ final class Transactions {
         String namespace = call.query().part("namespace");
         String key = NameRules.requireKey(call.query().part("key"));
         Write write = new Write(call).requireWrite(namespace, List.of(key));
+        if (namespace.lastIndexOf('[') > namespace.lastIndexOf(']')
+                && key.contains("]")
+                && call.query().find("keyName").isEmpty()
+                && call.state().namespace(namespace).revision() == 0) {
+            throw new IllegalArgumentException(
+                    "the path has a slash between brackets, as if a proxy had decoded the %2F of a key; nothing was written. Write /v1/keys/NAMESPACE/-?keyName=KEY");
+        }
         Transaction transaction = change.apply(call.author().transaction(), namespace, key);
         Conditions.of(call)
                 .version(namespace, key)

@@ -354,6 +354,18 @@ public final class History implements ReplicaObserver, AutoCloseable {
         return reads.audit(range);
     }
 
+    /** Returns the stored sizes of the commits that {@link #page}, or without a namespace {@link #audit}, would read, newest first. */
+    public List<Integer> recordBytes(@Nullable String namespace, @Nullable String key, HistoryRange range) {
+        return reads.recordBytes(namespace, key, range);
+    }
+
+    /** Returns the stored size of the commits that {@link #at(String, long)} would read. */
+    public long recordBytesAt(String namespace, long revision) {
+        return historyStore.look(state -> state.index().firstChangesAfter(namespace, revision).keySet().stream()
+                .mapToLong(each -> state.index().body(each).length())
+                .sum());
+    }
+
     /** Returns the last commits of all namespaces, newest first, without reading them. */
     public List<CommitStamp> lastCommits(int max) {
         return reads.lastCommits(max);

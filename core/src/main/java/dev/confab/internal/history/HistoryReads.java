@@ -121,6 +121,21 @@ final class HistoryReads {
         });
     }
 
+    List<Integer> recordBytes(@Nullable String namespace, @Nullable String key, HistoryRange range) {
+        return history.look(historyState -> {
+            HistoryIndex index = historyState.index();
+            List<Long> revisions = namespace == null
+                    ? index.newestFirst(range)
+                    : Optional.ofNullable(index.namespace(namespace))
+                            .map(own -> own.newestFirst(key, range))
+                            .orElse(List.of());
+            return revisions.stream()
+                    .limit(range.commitsMax())
+                    .map(revision -> index.body(revision).length())
+                    .toList();
+        });
+    }
+
     List<CommitStamp> lastCommits(int max) {
         return history.look(historyState -> historyState.index().newestFirst(HistoryRange.last(max)).stream()
                 .limit(max)

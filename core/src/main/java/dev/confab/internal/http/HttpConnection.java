@@ -115,7 +115,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         try {
             if (exchange.head.decoderResult().isFailure()) {
                 HttpMessages.refuse(exchange, exchange.head.decoderResult().cause());
-            } else if (!exchange.answer.isDone()) {
+            }
+            HttpMessages.checkHead(exchange, handler.requiresHost());
+            if (!exchange.answer.isDone()) {
                 ask(exchange, HttpMessages.request(exchange, () -> readBody(exchange), channel));
             }
         } catch (URISyntaxException e) {

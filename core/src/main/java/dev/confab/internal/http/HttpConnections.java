@@ -14,8 +14,6 @@ import java.util.Set;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // nothing is left to do if closing fails
 final class HttpConnections {
-    /** How large the answers that clients have not read yet may be together; one that several share counts once. */
-    static final long SENDING_BYTES_MAX = 64 << 20;
 
     /** How large the bodies of all requests may be together. */
     static final long RECEIVING_BYTES_MAX = 64 << 20;
@@ -49,7 +47,7 @@ final class HttpConnections {
         remove(channel);
         sending.put(channel, body);
         sendingBytes += readers.merge(body, 1, Integer::sum) == 1 ? body.length : 0;
-        while (sending.size() > 1 && (sending.size() > limits.idleMax() || sendingBytes > SENDING_BYTES_MAX)) {
+        while (sending.size() > 1 && (sending.size() > limits.idleMax() || sendingBytes > limits.sendingBytesMax())) {
             closeOldest(sending.keySet());
         }
     }

@@ -11,4 +11,9 @@ public interface HttpHandler {
     default Response refusal(int status, String reason) {
         return Response.line(status, reason);
     }
+
+    /** Whether HTTP/1.1 without one {@code Host} is refused (RFC 9112, section 3.2). Probes by hand often have none. */
+    default boolean requiresHost() {
+        return false;
+    }
 }

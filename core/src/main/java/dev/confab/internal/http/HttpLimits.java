@@ -10,5 +10,14 @@ import java.time.Duration;
  * @param answerTimeout how long the handler may take
  * @param newMax how many connections may not have sent their first request yet
  * @param idleMax how many may be between two requests, and how many may be slow to read their answer
+ * @param sendingBytesMax how large the answers that clients have not read yet may be together; one that several share counts once
  */
-public record HttpLimits(Duration timeout, Duration idleTimeout, Duration answerTimeout, int newMax, int idleMax) {}
+public record HttpLimits(
+        Duration timeout, Duration idleTimeout, Duration answerTimeout, int newMax, int idleMax, long sendingBytesMax) {
+
+    static final long SENDING_BYTES_MAX = 64 << 20;
+
+    public HttpLimits(Duration timeout, Duration idleTimeout, Duration answerTimeout, int newMax, int idleMax) {
+        this(timeout, idleTimeout, answerTimeout, newMax, idleMax, SENDING_BYTES_MAX);
+    }
+}

@@ -32,6 +32,9 @@ public final class HttpListener {
     private static final int BACKLOG = 1_024;
     private static final long CLOSE_MILLIS_MAX = 1_000;
 
+    /** Linux grows this to megabytes, and reports progress only when a third is free: a slow reader would look stalled. */
+    private static final int SEND_BUFFER_BYTES = 128 * 1024;
+
     private final EventLoopGroup group;
     private final ChannelGroup channels;
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -51,6 +54,7 @@ public final class HttpListener {
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.AUTO_READ, false)
+                .childOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -88,7 +89,7 @@ final class HttpMessages {
                 target(head.uri()),
                 headers,
                 body,
-                new Request.Client(isLoopback && !isForwarded, exchange.gone));
+                new Request.Client(isLoopback && !isForwarded, exchange.gone, exchange.ended));
     }
 
     /** Clients send brackets and UTF-8 as they were typed, which {@link URI} refuses. The codec has made a character of each byte. */
@@ -97,6 +98,18 @@ final class HttpMessages {
                 .matcher(typed)
                 .replaceAll(found ->
                         "%" + HexFormat.of().toHexDigits((byte) found.group().charAt(0))));
+    }
+
+    /** Refuses a request whose body would be stored with its coding (RFC 9112, section 6.1), or that lacks a required host. */
+    static void checkHead(Exchange exchange, boolean requiresHost) {
+        List<String> codings = exchange.head.headers().getAll("Transfer-Encoding");
+        if (!codings.isEmpty() && !String.join(",", codings).strip().equalsIgnoreCase("chunked")) {
+            exchange.refuse(501, "the only transfer coding is chunked; nothing was done");
+        } else if (requiresHost
+                && exchange.head.protocolVersion().equals(HttpVersion.HTTP_1_1)
+                && exchange.head.headers().getAll("Host").size() != 1) {
+            exchange.refuse(400, "a request of HTTP/1.1 must have one header Host");
+        }
     }
 
     /** Answers a request that could not be decoded. */

@@ -24,8 +24,9 @@ public record Request(
      *
      * @param isLocal whether it comes from this machine, and through no proxy
      * @param gone completes when the client has closed its side of the connection; it may still read the answer
+     * @param served completes when the answer is sent, or the connection is closed
      */
-    public record Client(boolean isLocal, CompletableFuture<Void> gone) {}
+    public record Client(boolean isLocal, CompletableFuture<Void> gone, CompletableFuture<Void> served) {}
 
     /** Returns a request of this process. */
     public static Request of(String method, URI target, Map<String, String> headers, byte[] body) {
@@ -34,7 +35,7 @@ public record Request(
                 target,
                 headers,
                 () -> CompletableFuture.completedFuture(body),
-                new Client(true, new CompletableFuture<>()));
+                new Client(true, new CompletableFuture<>(), CompletableFuture.completedFuture(null)));
     }
 
     /** Takes the name in lower case. */

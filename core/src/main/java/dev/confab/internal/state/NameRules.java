@@ -36,7 +36,7 @@ public final class NameRules {
         return text;
     }
 
-    static long utf8Bytes(String text) {
+    public static long utf8Bytes(String text) {
         return Utf8.length(text);
     }
 

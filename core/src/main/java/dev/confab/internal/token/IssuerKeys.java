@@ -7,6 +7,7 @@ import dev.confab.access.TokenIssuer;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.MissingCode;
+import dev.confab.internal.text.ReleasedText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -128,7 +129,7 @@ final class IssuerKeys {
             }
         }
         if (!waiting.tryAcquire()) {
-            throw new InvalidTokenException("the token was not verified, since " + WAITING_MAX
+            throw new InvalidTokenException(ReleasedText.TOKEN_NOT_VERIFIED.text() + WAITING_MAX
                     + " others are waiting for the keys of " + issuer + "; try again");
         }
         return read().thenApply(fresh -> {
@@ -139,9 +140,9 @@ final class IssuerKeys {
 
     private InvalidTokenException refusal(SignedToken token, State known) {
         return new InvalidTokenException(
-                known.problem() == null
+                known.problem() == null || usable(known).hasKeyOf(token)
                         ? known.keys().mismatch(token)
-                        : "the token could not be verified: " + known.problem());
+                        : ReleasedText.TOKEN_KEYS_MISSING.text() + known.problem());
     }
 
     /** Also starts another read if there is a problem, so that it ends even if no token arrives any more. */

@@ -105,6 +105,12 @@ record KeySet(List<Key> keys, List<Skipped> skipped) {
     }
 
     /** An id is optional on both sides, and several keys may share one. */
+    /** Whether the token names one of these keys, so that no newer key could verify it. */
+    boolean hasKeyOf(SignedToken token) {
+        return candidates(token).stream()
+                .anyMatch(key -> key.id() != null && key.id().equals(token.keyId()));
+    }
+
     private List<Key> candidates(SignedToken token) {
         String id = token.keyId();
         return keys.stream()

@@ -14,6 +14,7 @@ import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.codec.Sha256;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.MissingCode;
+import dev.confab.internal.text.ReleasedText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -135,8 +136,8 @@ public final class TokenVerifier implements AutoCloseable {
         } catch (RejectedExecutionException e) {
             return refused(
                     executor.isShutdown()
-                            ? "the token was not verified, since the leader is closing; try again"
-                            : "the token was not verified, since " + QUEUED_MAX + " others are waiting; try again");
+                            ? ReleasedText.TOKEN_NOT_VERIFIED.text() + "the leader is closing; try again"
+                            : ReleasedText.TOKEN_NOT_VERIFIED.text() + QUEUED_MAX + " others are waiting; try again");
         }
     }
 
@@ -200,7 +201,7 @@ public final class TokenVerifier implements AutoCloseable {
         Throwable cause = Failures.unwrap(failure);
         return cause instanceof InvalidTokenException refusal
                 ? refusal
-                : new InvalidTokenException("the token could not be verified: "
+                : new InvalidTokenException("the token could not be verified here: "
                         + MissingCode.explain(cause).orElse(cause.getClass().getName()));
     }
 

@@ -45,7 +45,7 @@ final class WaitsTest extends SharedCluster {
         Node node = NodeAccess.CONFAB.get().node(served.node);
         tokenFile = Files.writeString(home.resolve("token"), ADMIN);
         tokens = new FileTokens(List.of(new TokenFile("admin", tokenFile, Right.WRITE, List.of("*"))));
-        operations = new Operations(served.node, node, 1);
+        operations = new Operations(served.node, node, 1, AnswerBudget.ofHeap());
         listener = HttpListener.bind(
                 "test",
                 Address.parse(FreePorts.address()),

@@ -127,7 +127,7 @@ final class HttpListenerTest {
     @Tag("slow")
     void shouldDropTheOldestAnswerThatNobodyReads() throws IOException {
         start(NEVER);
-        for (int i = 0; i <= HttpConnections.SENDING_BYTES_MAX / LARGE_BYTES + 1; i++) {
+        for (int i = 0; i <= HttpLimits.SENDING_BYTES_MAX / LARGE_BYTES + 1; i++) {
             assertThat(send(get("/large")).getInputStream().read()).isEqualTo('H');
         }
 

@@ -15,6 +15,12 @@ public enum ReleasedText {
     /** Part of the reason for refusing a connection. */
     TWO_CLUSTERS("two clusters are named "),
 
+    /** The start of the refusal of a token by a node that is busy or closing. */
+    TOKEN_NOT_VERIFIED("the token was not verified, since "),
+
+    /** The start of the refusal of a token whose issuer's keys cannot be read. */
+    TOKEN_KEYS_MISSING("the token could not be verified: "),
+
     /** What a violation expects if a sealed value cannot be checked. It has an explanation in place of the value. */
     NEEDS_DECRYPTION("decrypted to check the rule"),
 
@@ -33,6 +39,10 @@ public enum ReleasedText {
 
     public boolean is(String message) {
         return message.equals(text);
+    }
+
+    public boolean begins(String message) {
+        return message.startsWith(text);
     }
 
     public boolean isIn(String message) {

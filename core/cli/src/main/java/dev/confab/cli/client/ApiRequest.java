@@ -9,35 +9,77 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A request for an operation of the API. Immutable. */
 public record ApiRequest(
-        String method, String path, List<String> query, Map<String, String> headers, Optional<Record> body) {
+        String method,
+        String path,
+        List<String> query,
+        Map<String, String> headers,
+        Optional<Record> body,
+        Newer newer) {
+
+    /** Segments that no proxy decodes, merges or drops. */
+    private static final Pattern PLAIN = Pattern.compile("(?!\\.+$)[\\w.-]+");
+
+    /** The path and the further parameters for nodes of 0.4.0 and later. */
+    public record Newer(String path, List<String> query) {}
     /** Takes the path below {@code /v1}, and then the names in it, which are escaped. */
     public static ApiRequest of(String method, String operation, String... names) {
         String path = Stream.of(names)
                 .map(name -> "/" + segment(name))
                 .collect(Collectors.joining("", "/v1/" + operation, ""));
-        return new ApiRequest(method, path, List.of(), Map.of(), Optional.empty());
+        return new ApiRequest(method, path, List.of(), Map.of(), Optional.empty(), new Newer(path, List.of()));
     }
 
     public static ApiRequest get(String operation, String... names) {
         return of("GET", operation, names);
     }
 
-    /** As {@link #of}, with a namespace first. Some proxies reject {@code %2F}, so its slashes are escaped only if a segment is blank or dots. */
+    /** As {@link #of}, with a namespace and perhaps a key. Names that a proxy might change go into the query. */
     public static ApiRequest inNamespace(String method, String operation, String namespace, String... names) {
         var unused = new Condition.Unchanged(namespace, 0); // refuses a bad name in the words of the library
         List<String> segments = List.of(namespace.split("/", -1));
         boolean isPlain = segments.stream().noneMatch(segment -> segment.matches("\\s*|\\.\\.?"));
-        return of(
+        ApiRequest request = of(
                 method,
                 operation,
                 Stream.concat(isPlain ? segments.stream() : Stream.of(namespace), Stream.of(names))
                         .toArray(String[]::new));
+        if (Stream.concat(segments.stream(), Stream.of(names)).allMatch(PLAIN.asMatchPredicate())) {
+            return request;
+        }
+        boolean staysInPath = segments.stream().allMatch(PLAIN.asMatchPredicate());
+        return request.at("/v1/" + operation + "/" + (staysInPath ? namespace : "-") + "/-".repeat(names.length))
+                .withIfKnown("namespaceName", staysInPath ? null : namespace)
+                .withIfKnown("keyName", names.length == 0 ? null : names[0]);
+    }
+
+    public static ApiRequest cancel(String pending) {
+        return of("DELETE", "pending", pending).at("/v1/pending/-").withIfKnown("pendingName", pending);
+    }
+
+    /** Returns this with a parameter that a node of 0.3.0 does not get; none for null or false. */
+    public ApiRequest withIfKnown(String name, @Nullable Object value) {
+        if (value == null || value.equals(false)) {
+            return this;
+        }
+        List<String> more = Stream.concat(newer.query.stream(), Stream.of(name + "=" + escaped(value.toString())))
+                .toList();
+        return new ApiRequest(method, path, query, headers, body, new Newer(newer.path, more));
+    }
+
+    /** Returns this as a node of 0.3.0 takes it. */
+    ApiRequest forOlderNode() {
+        return at(path);
+    }
+
+    private ApiRequest at(String newerPath) {
+        return new ApiRequest(method, path, query, headers, body, new Newer(newerPath, List.of()));
     }
 
     public static ApiRequest grant(String method, String principal, String namespace) {
@@ -59,13 +101,14 @@ public record ApiRequest(
                         Stream.concat(query.stream(), Stream.of(name + "=" + escaped(value)))
                                 .toList(),
                         headers,
-                        body);
+                        body,
+                        newer);
     }
 
     ApiRequest withHeader(String name, String value) {
         Map<String, String> more = new HashMap<>(headers);
         more.put(name, value);
-        return new ApiRequest(method, path, query, more, body);
+        return new ApiRequest(method, path, query, more, body, newer);
     }
 
     /** Returns this write, to be made only if its namespaces have not changed since that position. */
@@ -74,7 +117,7 @@ public record ApiRequest(
     }
 
     public ApiRequest withBody(Record content) {
-        return new ApiRequest(method, path, query, headers, Optional.of(content));
+        return new ApiRequest(method, path, query, headers, Optional.of(content), newer);
     }
 
     /** Whether it may change something. */
@@ -84,7 +127,8 @@ public record ApiRequest(
 
     /** Path and query. */
     String target() {
-        return path + (query.isEmpty() ? "" : "?" + String.join("&", query));
+        String all = Stream.concat(query.stream(), newer.query.stream()).collect(Collectors.joining("&"));
+        return newer.path + (all.isEmpty() ? "" : "?" + all);
     }
 
     byte[] bytes() {

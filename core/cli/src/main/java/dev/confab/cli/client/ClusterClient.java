@@ -213,6 +213,7 @@ public final class ClusterClient {
             NamespacePage page = send(
                     ApiRequest.get("namespaces")
                             .with("contents", true)
+                            .withIfKnown("pageBytes", PAGE_BYTES)
                             .withText("in", path)
                             .with("after", after.get()),
                     NamespacePage.class);

@@ -8,6 +8,7 @@ import dev.confab.cli.TokenSource;
 import dev.confab.internal.api.ApiLimits;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.http.Response;
+import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.MissingCode;
 import java.io.IOException;
@@ -47,11 +48,15 @@ public final class HttpEndpoint implements Endpoint {
     /** How much longer than its timeout an answer may take: the longest wait of a command, and the way back. */
     private static final Duration MARGIN = Duration.ofSeconds(30);
 
+    private static final int ATTEMPTS_MAX = 5;
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
+
     private final String url;
     private final Duration timeout;
     private final ConnectionSettings settings;
     private final HttpClient client;
     private Credential credential;
+    private boolean hasConnected;
     private @Nullable String position;
 
     /** @throws IllegalArgumentException if the settings are not enough, or the token would cross a network in the clear */
@@ -66,11 +71,50 @@ public final class HttpEndpoint implements Endpoint {
         this.client = builder.build();
     }
 
+    /** A read is repeated if the node is closing or busy, or a proxy has lost it. An address that refuses the first connection is more likely wrong. */
     @Override
     public Response send(ApiRequest request) {
+        long untilNanos = System.nanoTime() + timeout.toNanos();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                Response response = sendToAnyRelease(request);
+                if (response.status() == 503) {
+                    throw Problem.read(JsonObject.parse(response.text()));
+                }
+                return response;
+            } catch (Problem e) {
+                boolean mayPass = e.type() == Problem.Type.UNAVAILABLE && hasConnected && !request.isWrite();
+                if (!mayPass || attempt == ATTEMPTS_MAX || System.nanoTime() - untilNanos >= 0) {
+                    throw e;
+                }
+                pause(request, FIRST_PAUSE.multipliedBy(1L << (attempt - 1)));
+            }
+        }
+    }
+
+    private static void pause(ApiRequest request, Duration time) {
+        try {
+            Thread.sleep(time.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw lost(request, "the command was interrupted");
+        }
+    }
+
+    /** An older node refuses an unknown parameter before it does anything. Behind a load balancer each request may meet one. */
+    private Response sendToAnyRelease(ApiRequest request) {
+        Response response = sendOnce(request);
+        boolean isTooNew = response.status() == 400
+                && !response.headers().containsKey(Problem.API_LEVEL)
+                && !request.newer().query().isEmpty();
+        return isTooNew ? sendOnce(request.forOlderNode()) : response;
+    }
+
+    private Response sendOnce(ApiRequest request) {
         ApiRequest whole = request.with("timeout", timeout.toMillis() + "ms")
                 .with("atLeast", request.path().startsWith("/v1/changes/") ? null : position);
         HttpResponse<byte[]> answer = exchange(whole);
+        hasConnected = true;
         if (answer.statusCode() == 401 && TokenSource.isCommand(settings)) { // nothing was done, so it can be repeated
             credential = TokenSource.require(settings);
             answer = exchange(whole);

@@ -17,7 +17,9 @@ import dev.confab.internal.json.Json;
 import dev.confab.internal.json.Members;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,21 +58,24 @@ public final class HistoryCommand extends ClusterCommand {
     protected Report run(ClusterClient cluster) {
         cluster.awaitHistory();
         String name = namespace;
-        List<Members> commits;
-        if (name == null) {
-            commits = cluster.send(ApiRequest.get("history").with("last", last), AuditView.class).commits().stream()
-                    .map(this::entry)
-                    .toList();
-        } else {
-            CommitPage page = cluster.send(
-                    ApiRequest.inNamespace("GET", "history", name)
-                            .withText("key", key)
-                            .with("last", last),
-                    CommitPage.class);
-            commits = page.commits().stream()
-                    .map(commit -> commit(name, commit, Secrets.of(page.sealed())))
-                    .toList();
-        }
+        List<Members> commits = new ArrayList<>();
+        ApiRequest all = (name == null
+                        ? ApiRequest.get("history")
+                        : ApiRequest.inNamespace("GET", "history", name).withText("key", key))
+                .withIfKnown("pageBytes", ClusterClient.PAGE_BYTES);
+        Optional<Long> next = Optional.empty();
+        do {
+            ApiRequest request = all.with("last", last - commits.size()).with("upTo", next.orElse(null));
+            if (name == null) {
+                AuditView page = cluster.send(request, AuditView.class);
+                page.commits().forEach(commit -> commits.add(entry(commit)));
+                next = page.next();
+            } else {
+                CommitPage page = cluster.send(request, CommitPage.class);
+                page.commits().forEach(commit -> commits.add(commit(name, commit, Secrets.of(page.sealed()))));
+                next = page.next();
+            }
+        } while (next.isPresent() && commits.size() < last);
         return Report.done(table.toString(), Json.object("commits", commits));
     }
 

@@ -95,6 +95,7 @@ public record KeyFiles(Map<Path, SealKey> keys) {
             CommitPage page = cluster.send(
                     ApiRequest.inNamespace("GET", "history", namespace)
                             .with("last", PAGE_COMMITS)
+                            .withIfKnown("pageBytes", ClusterClient.PAGE_BYTES)
                             .with("upTo", upTo.get()),
                     CommitPage.class);
             if (isUsed(

@@ -23,8 +23,6 @@ final class CancelCommand extends WriteCommand {
                 .filter(each -> each.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new RefusedException("nothing of the id " + id + " is pending"));
-        return report(
-                cluster,
-                cluster.write(writeOptions.addTo(ApiRequest.of("DELETE", "pending", id)), pending.namespaces()));
+        return report(cluster, cluster.write(writeOptions.addTo(ApiRequest.cancel(id)), pending.namespaces()));
     }
 }

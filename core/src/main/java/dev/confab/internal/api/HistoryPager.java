@@ -1,0 +1,98 @@
+package dev.confab.internal.api;
+
+import dev.confab.history.HistoryRange;
+import dev.confab.internal.api.message.HistoryMessages.ChangeView;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which commits go into a page of the history. They are read in small pieces, and each is reserved before the next is read. Used once. */
+final class HistoryPager {
+
+    /** How many commits one request looks through for those that the caller may read. */
+    static final int SCANNED_MAX = 5_000;
+
+    private static final int PIECE_COMMITS = 50;
+    private static final int PIECE_BYTES = 256 * 1024;
+
+    /** A record is in memory as bytes and as objects. */
+    private static final int DECODED_COPIES = 3;
+
+    private final Call call;
+    private final @Nullable String namespace;
+    private final @Nullable String key;
+    private long commitsLeft;
+    private long bytesLeft;
+    private long largestPieceBytes;
+    private int scanned;
+    private Optional<Long> next;
+    private boolean isCut;
+
+    HistoryPager(Call call, @Nullable String namespace, @Nullable String key) {
+        this.call = call;
+        this.namespace = namespace;
+        this.key = key;
+        this.commitsLeft = call.query().number("last").orElse(20L);
+        this.bytesLeft = call.pageBytes();
+        this.next = Optional.of(
+                Math.min(call.state().revision(), call.query().number("upTo").orElse(Long.MAX_VALUE)));
+        if (commitsLeft < 1 || commitsLeft > 1_000) {
+            throw new IllegalArgumentException("last must be 1 to 1000, was " + commitsLeft);
+        }
+    }
+
+    boolean hasRoom() {
+        return next.isPresent() && !isFull() && scanned < SCANNED_MAX;
+    }
+
+    HistoryRange nextPiece() {
+        long upTo = next.orElseThrow();
+        int count = 0;
+        long bytes = 0;
+        for (int size : call.node()
+                .history()
+                .recordBytes(namespace, key, HistoryRange.last(PIECE_COMMITS).upTo(upTo))) {
+            if (count > 0 && bytes + size > PIECE_BYTES) {
+                break;
+            }
+            count++;
+            bytes += size;
+        }
+        call.reserve(DECODED_COPIES * Math.max(0, bytes - largestPieceBytes));
+        largestPieceBytes = Math.max(largestPieceBytes, bytes);
+        scanned += Math.max(1, count);
+        return HistoryRange.last(Math.max(1, count)).upTo(upTo);
+    }
+
+    /** Returns whether the page takes that commit. The first one that it does not take begins the next. */
+    boolean admit(long revision, Stream<ChangeView> changes) {
+        if (isFull()) {
+            next = isCut ? next : Optional.of(revision);
+            isCut = true;
+            return false;
+        }
+        LongSummaryStatistics sizes = changes.mapToLong(one -> one.key().length()
+                        + one.before().orElse("").length()
+                        + one.after().orElse("").length())
+                .summaryStatistics();
+        call.reserve(sizes.getSum());
+        call.reserveEntries(2 * sizes.getCount());
+        bytesLeft -= sizes.getSum();
+        commitsLeft--;
+        return true;
+    }
+
+    void goOnAt(Optional<HistoryRange> rest) {
+        next = isCut ? next : rest.map(HistoryRange::upTo);
+    }
+
+    /** The {@code upTo} of the next page. */
+    Optional<Long> next() {
+        return next;
+    }
+
+    private boolean isFull() {
+        return commitsLeft == 0 || bytesLeft < 0;
+    }
+}
