@@ -124,7 +124,8 @@ paths:
       operationId: patchNamespaces
       summary: Changes values and rules of several namespaces as one commit, beyond the limits of a transaction.
       description: If-Match covers every namespace that is named, also one without changes, and its rules if it has that member.
-      parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
+      parameters: [{name: setByAll, in: query, schema: {type: boolean}, description: Lets setBy cover all keys of the namespaces with the member values.},
+                   {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
                    {$ref: '#/components/parameters/IfMatch'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Patch'}}}}
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
@@ -326,14 +327,16 @@ paths:
     get:
       operationId: listRollouts
       summary: The open and the last ended rollouts that have a namespace which the caller may read.
-      parameters: [{name: open, in: query, schema: {type: boolean}, description: Only running and paused ones.}]
+      parameters: [{name: open, in: query, schema: {type: boolean}, description: Only running and paused ones.},
+                   {name: digests, in: query, schema: {type: boolean}, description: Adds what aborted ones tried.}]
       responses:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Rollouts'}}}}
         default: {$ref: '#/components/responses/Problem'}
     post:
       operationId: startRollout
       summary: Gives new values to more and more nodes or requests, and then to all.
-      parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
+      parameters: [{name: fromPlan, in: query, schema: {type: boolean}, description: Lets a later plan abort it. Ignored before rules 5.},
+                   {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
                    {$ref: '#/components/parameters/IfMatch'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RolloutStart'}}}}
       responses:
@@ -453,6 +456,15 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Search'}}}}
       responses:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Matches'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/plans:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    post:
+      operationId: plan
+      summary: What would make the cluster equal to some files, with what stands against it. Writes nothing.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PlanFiles'}}}}
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Plan'}}}}
         default: {$ref: '#/components/responses/Problem'}
 
 components:
@@ -607,7 +619,7 @@ components:
     Import: {type: object, additionalProperties: false, required: [values], properties: {
       values: {type: object, additionalProperties: {$ref: '#/components/schemas/NewValue'}}}}
     Patch: {type: object, additionalProperties: false, properties: {
-      namespaces: {type: object, additionalProperties: {type: object, additionalProperties: false, properties: {values: {$ref: '#/components/schemas/NewValues'}, rules: {$ref: '#/components/schemas/NewValues'}}}}}}
+      namespaces: {type: object, additionalProperties: {$ref: '#/components/schemas/NamespacePatch'}}}}
     RuleChanges: {type: object, additionalProperties: false, required: [rules], properties: {
       rules: {$ref: '#/components/schemas/NewValues', description: By target.}}}
     Rollback: {type: object, additionalProperties: false, required: [to], properties: {
@@ -723,6 +735,7 @@ components:
     Scheduled: {allOf: [{$ref: '#/components/schemas/Pending'}], type: object, unevaluatedProperties: false, required: [changes], properties: {
       changes: {$ref: '#/components/schemas/Texts', description: For people.}}}
     Rollouts: {type: object, additionalProperties: false, required: [rollouts], properties: {
+      aborted: {type: array, items: {$ref: '#/components/schemas/AbortedCandidates'}},
       rollouts: {type: array, items: {$ref: '#/components/schemas/Rollout'}}}}
     Rollout: {allOf: [{$ref: '#/components/schemas/Notice'}], type: object, unevaluatedProperties: false,
       required: [phase, step, steps, labels, observationMillis, started, reason, revision, note, summary, differences, nodes, otherNodes], properties: {
@@ -732,6 +745,7 @@ components:
       note: {type: string, description: Why it came to this phase or step. Empty unless the caller may read all its namespaces.}, summary: {type: string},
       differences: {type: array, items: {$ref: '#/components/schemas/Difference'}},
       nodes: {$ref: '#/components/schemas/Texts', description: Those that are to have the candidates.},
+      fromPlan: {type: boolean},
       cutOffHolders: {$ref: '#/components/schemas/Texts', description: 'After an abort, the holders that do not answer and may still have the candidates.'},
       otherNodes: {$ref: '#/components/schemas/TextsByName', description: Why each of the others is not. Empty as the note is.}}}
     Evidence: {description: By node., type: object, additionalProperties: false, required: [wellMillis, unwell, pending, silent], properties: {
@@ -829,3 +843,29 @@ components:
       key: {type: string},
       value: {type: string},
       sealed: {$ref: '#/components/schemas/Sealed'}}}
+    PlanFiles: {type: object, additionalProperties: false, properties: {
+      values: {type: object, additionalProperties: {$ref: '#/components/schemas/TextsByName'}, description: 'All values of each namespace that has a file.'},
+      rules: {type: object, additionalProperties: {$ref: '#/components/schemas/TextsByName'}},
+      in: {type: string},
+      prune: {type: boolean}}}
+    Plan: {type: object, additionalProperties: false, required: [plan, leftAlone, schemasLeftAlone, abortedValues, warnings, refusals], properties: {
+      plan: {$ref: '#/components/schemas/PlannedWrite'},
+      leftAlone: {$ref: '#/components/schemas/Texts'},
+      schemasLeftAlone: {$ref: '#/components/schemas/Texts'},
+      abortedValues: {$ref: '#/components/schemas/Texts', description: 'Unless it is empty, write the plan only as a rollout.'},
+      warnings: {$ref: '#/components/schemas/Texts'},
+      refusals: {$ref: '#/components/schemas/Texts', description: 'Unless it is empty, do not write the plan.'}}}
+    PlannedWrite: {type: object, additionalProperties: false, required: [position, namespaces, rollouts, aborts, leftToRollouts, leftTemporary], properties: {
+      position: {$ref: '#/components/schemas/Position', description: 'For If-Match.'},
+      namespaces: {type: object, additionalProperties: {$ref: '#/components/schemas/NamespacePatch'}, description: 'For PATCH /v1/namespaces.'},
+      rollouts: {$ref: '#/components/schemas/Texts', description: 'All that there were.'},
+      aborts: {$ref: '#/components/schemas/Texts', description: 'The rollouts to abort first.'},
+      leftToRollouts: {type: object, additionalProperties: {$ref: '#/components/schemas/Texts'}},
+      leftTemporary: {$ref: '#/components/schemas/Texts'}}}
+    NamespacePatch: {type: object, additionalProperties: false, properties: {
+      values: {$ref: '#/components/schemas/NewValues'},
+      rules: {$ref: '#/components/schemas/NewValues'}}}
+    AbortedCandidates: {type: object, additionalProperties: false, required: [rollout, namespace, digests], properties: {
+      rollout: {type: string},
+      namespace: {type: string},
+      digests: {$ref: '#/components/schemas/Texts'}}}

@@ -30,6 +30,11 @@ public final class Author {
             }
 
             @Override
+            public void markAsFromPlan(Rollout rollout) {
+                rollout.markAsFromPlan();
+            }
+
+            @Override
             public DryRun dryRun(Author author, Command.Assign command) {
                 return author.context.dryRun(command);
             }

@@ -39,6 +39,7 @@ public final class Rollout {
     private List<Step> steps = List.of();
     private Duration observation = Duration.ofMinutes(5);
     private boolean isPaused;
+    private boolean isFromPlan;
 
     Rollout(WriteContext context) {
         this.context = context;
@@ -84,6 +85,10 @@ public final class Rollout {
     public Rollout paused() {
         isPaused = true;
         return this;
+    }
+
+    void markAsFromPlan() {
+        isFromPlan = true;
     }
 
     /** Starts it on behalf of that author. Default: the node's name. */
@@ -184,6 +189,7 @@ public final class Rollout {
         if (operations.isEmpty()) {
             throw new IllegalArgumentException("a rollout must have keys, had none; call put(...) or remove(...)");
         }
-        return new Command.StartRollout(new RolloutPlan(audience, steps, observation), operations, isPaused);
+        return new Command.StartRollout(
+                new RolloutPlan(audience, steps, observation), operations, isPaused, isFromPlan);
     }
 }

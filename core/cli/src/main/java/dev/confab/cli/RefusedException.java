@@ -1,5 +1,9 @@
 package dev.confab.cli;
 
+import dev.confab.internal.text.Escapes;
+import java.util.List;
+import java.util.stream.Collectors;
+
 /** The command cannot do what was asked, or a person did not agree; nothing was written. */
 public final class RefusedException extends RuntimeException {
 
@@ -7,5 +11,10 @@ public final class RefusedException extends RuntimeException {
 
     public RefusedException(String message) {
         super(message);
+    }
+
+    /** Has a line for each reason. */
+    public RefusedException(List<String> reasons) {
+        this(reasons.stream().map(Escapes::line).collect(Collectors.joining("\n")));
     }
 }

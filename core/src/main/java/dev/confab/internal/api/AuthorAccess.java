@@ -2,6 +2,7 @@ package dev.confab.internal.api;
 
 import dev.confab.Author;
 import dev.confab.DryRun;
+import dev.confab.Rollout;
 import dev.confab.internal.access.ApiAccess;
 import dev.confab.internal.state.Command;
 import dev.confab.model.Outcome;
@@ -24,4 +25,7 @@ public interface AuthorAccess {
     DryRun dryRun(Author author, Command.Assign command);
 
     CompletableFuture<Outcome> write(Author author, Command.Assign command);
+
+    /** Says that the rollout brings the values of files. */
+    void markAsFromPlan(Rollout rollout);
 }

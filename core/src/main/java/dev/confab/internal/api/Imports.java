@@ -53,6 +53,9 @@ final class Imports {
                 assignments.add(new Assignment(SystemNamespaces.schema(namespace), ImportMode.MERGE, rules));
             }
             named.add(call.requireReadable(namespace));
+            if (changes.values().isPresent() && call.query().is("setByAll")) {
+                write.reportAllKeysOf(namespace);
+            }
             if (changes.rules().isPresent()) {
                 named.add(SystemNamespaces.schema(namespace));
             }

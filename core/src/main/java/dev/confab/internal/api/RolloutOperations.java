@@ -5,6 +5,7 @@ import dev.confab.RolloutControl;
 import dev.confab.access.Right;
 import dev.confab.history.Comparison;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
+import dev.confab.internal.api.message.RolloutMessages.AbortedCandidates;
 import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
 import dev.confab.internal.api.message.RolloutMessages.EvidenceView;
 import dev.confab.internal.api.message.RolloutMessages.RolloutBody;
@@ -15,9 +16,11 @@ import dev.confab.internal.api.message.RolloutMessages.StartedRollout;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.rollout.RolloutStatuses;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.RolloutCommands;
+import dev.confab.internal.state.rollout.RolloutNotes;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.model.Outcome;
@@ -27,6 +30,7 @@ import dev.confab.rollout.RolloutException;
 import dev.confab.rollout.RolloutPreview;
 import dev.confab.rollout.RolloutStatus;
 import dev.confab.rollout.Step;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,13 +44,36 @@ final class RolloutOperations {
     private RolloutOperations() {}
 
     /** Those in a namespace that the caller may read. */
-    static Record list(Call call) {
-        boolean onlyOpen = call.query().is("open");
-        return new RolloutList(call.confab().rollouts().stream()
-                .filter(rollout -> (rollout.phase().isOpen() || !onlyOpen)
-                        && rollout.namespaces().stream().anyMatch(call::mayRead))
-                .map(rollout -> view(call, rollout))
-                .toList());
+    static RolloutList list(Call call) {
+        return list(call, call.query().is("open"), call.query().is("digests"));
+    }
+
+    static RolloutList list(Call call, boolean onlyOpen, boolean withDigests) {
+        List<RolloutStatus> statuses;
+        State before;
+        do { // phases and candidates must be of one state
+            before = call.state();
+            statuses = call.confab().rollouts();
+            call.refresh();
+        } while (Rollouts.differ(before, call.state()));
+        return new RolloutList(
+                statuses.stream()
+                        .filter(rollout -> (rollout.phase().isOpen() || !onlyOpen)
+                                && rollout.namespaces().stream().anyMatch(call::mayRead))
+                        .map(rollout -> view(call, rollout))
+                        .toList(),
+                withDigests ? Optional.of(aborted(call)) : Optional.empty());
+    }
+
+    private static List<AbortedCandidates> aborted(Call call) {
+        List<AbortedCandidates> all = new ArrayList<>();
+        call.state().namespaceNames().stream()
+                .filter(SystemNamespaces::isRolloutNotes)
+                .map(SystemNamespaces::subject)
+                .filter(call::mayRead)
+                .forEach(namespace -> RolloutNotes.aborted(call.state(), namespace)
+                        .forEach((id, digests) -> all.add(new AbortedCandidates(id, namespace, digests))));
+        return all;
     }
 
     /** Waits until it has ended. */
@@ -80,6 +107,9 @@ final class RolloutOperations {
         RolloutBody body = call.body(RolloutBody.class);
         Write write = new Write(call);
         Rollout rollout = plan(call.author().rollout(), body);
+        if (call.query().is("fromPlan") && call.state().settings().version() >= Rules.ROLLOUT_NOTES) {
+            AuthorAccess.AUTHOR.get().markAsFromPlan(rollout);
+        }
         Map<String, CandidatesBody> named = new TreeMap<>(body.namespaces());
         named.forEach((namespace, changes) -> {
             changes.values().forEach((key, value) -> {
@@ -189,7 +219,10 @@ final class RolloutOperations {
                 differences,
                 rollout.nodes(),
                 rollout.cutOffHolders(),
-                readsAll ? rollout.otherNodes() : Map.of());
+                readsAll ? rollout.otherNodes() : Map.of(),
+                readsAll
+                        && rollout.namespaces().stream()
+                                .allMatch(name -> RolloutNotes.isFromPlan(state, rollout.id(), name)));
     }
 
     /** A copy of a comparison is not sealed, so the answer has the stored texts. */

@@ -31,13 +31,14 @@ final class Routes {
             Route.json("DELETE /v1/grants", WRITE + " principal namespace", BLOCKING, AccessOperations::revoke),
             Route.json("GET /v1/denials", "", BLOCKING, AccessOperations::denials),
             Route.json("POST /v1/searches", "after pageBytes", QUESTION, KeySearch::answer),
+            Route.json("POST /v1/plans", "", QUESTION, PlanOperation::plan),
             Route.waiting("/v1/keys/{namespace}/{key}", "format", Reads::key),
             Route.json(
                     "PUT /v1/keys/{namespace}/{key}", WRITE_OR_DRY_RUN + " expiresAfter", WITH_BODY, Transactions::put),
             Route.json("DELETE /v1/keys/{namespace}/{key}", WRITE_OR_DRY_RUN, BLOCKING, Transactions::remove),
             Route.json("POST /v1/transactions", WRITE_OR_DRY_RUN, WITH_BODY, Transactions::commit),
             Route.tagged("/v1/namespaces", "in contents after pageBytes", MEMORY, Reads::namespaces),
-            Route.json("PATCH /v1/namespaces", WRITE_OR_DRY_RUN, WITH_BODY, Imports::patch),
+            Route.json("PATCH /v1/namespaces", WRITE_OR_DRY_RUN + " setByAll", WITH_BODY, Imports::patch),
             Route.waiting("/v1/namespaces/{namespace}", "format", Reads::namespace),
             Route.json(
                     "PUT /v1/namespaces/{namespace}",
@@ -72,8 +73,8 @@ final class Routes {
                     call -> SchemaOperations.write(call, false)),
             Route.tagged("/v1/pending", "", MEMORY, PendingOperations::list),
             Route.json("DELETE /v1/pending/{pending}", WRITE, BLOCKING, PendingOperations::cancel),
-            Route.json("GET /v1/rollouts", "open", MEMORY, RolloutOperations::list),
-            Route.json("POST /v1/rollouts", WRITE_OR_DRY_RUN, WITH_BODY, RolloutOperations::start),
+            Route.json("GET /v1/rollouts", "open digests", MEMORY, RolloutOperations::list),
+            Route.json("POST /v1/rollouts", WRITE_OR_DRY_RUN + " fromPlan", WITH_BODY, RolloutOperations::start),
             Route.waiting("/v1/rollouts/{id}", "", RolloutOperations::read),
             Route.json("GET /v1/rollouts/{id}/evidence", "", BLOCKING, RolloutOperations::evidence),
             Route.json("POST /v1/rollouts/{id}/actions/{action}", WRITE, BLOCKING, RolloutOperations::control));

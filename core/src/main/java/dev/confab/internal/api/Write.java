@@ -21,6 +21,7 @@ import dev.confab.schema.Violation;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ final class Write {
     private final Call call;
     private final boolean isDryRun;
     private final Map<String, Set<String>> keysByNamespace = new TreeMap<>();
+    private final Set<String> wholeNamespaces = new HashSet<>();
     private Optional<Problem> denial = Optional.empty();
     private Optional<List<ViolationView>> breaches = Optional.empty();
     private @Nullable List<RolloutStatus> concerned;
@@ -84,6 +86,11 @@ final class Write {
         requireRight(Right.WRITE, namespace);
         keysByNamespace.computeIfAbsent(namespace, absent -> new HashSet<>()).addAll(keys);
         return this;
+    }
+
+    /** Lets the answer name the commits that set any key of that namespace. */
+    void reportAllKeysOf(String namespace) {
+        wholeNamespaces.add(namespace);
     }
 
     /** The namespaces that it changes. */
@@ -215,7 +222,10 @@ final class Write {
     /** Its commit and the commits that set its keys, newest first: a repeated import changes nothing, and may still be rejected by a node. */
     private List<Long> setBy(Outcome outcome) {
         Stream<Long> own = outcome instanceof Outcome.Committed ? Stream.of(outcome.revision()) : Stream.empty();
-        Stream<Long> earlier = keysByNamespace.entrySet().stream()
+        Map<String, Set<String>> reported = new HashMap<>(keysByNamespace);
+        wholeNamespaces.forEach(
+                name -> reported.put(name, call.state().namespace(name).keys()));
+        Stream<Long> earlier = reported.entrySet().stream()
                 .flatMap(keys -> keys.getValue().stream()
                         .flatMap(key -> call.state().namespace(keys.getKey()).get(key).stream()))
                 .map(VersionedValue::revision)

@@ -1,8 +1,6 @@
 package dev.confab.internal.directory;
 
-import dev.confab.format.ConfigFile;
-import dev.confab.format.ConfigFormat;
-import dev.confab.format.FormatLimits;
+import dev.confab.access.Grant;
 import dev.confab.internal.text.Escapes;
 import dev.confab.schema.Rule;
 import java.io.IOException;
@@ -14,18 +12,15 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the files of a directory say. Immutable.
@@ -37,33 +32,21 @@ public record ConfigDirectory(SortedMap<String, Map<String, String>> values, Sor
     /** Ten for each namespace that a cluster allows by default. */
     static final int FILES_MAX = 100_000;
 
-    private static final Pattern DOCUMENT = Pattern.compile("(?i).*\\.(md|txt|adoc|pub)|README|LICENSE|(CODE)?OWNERS");
-
     /**
-     * Reads the files of the namespaces that the predicate takes.
+     * Reads the files of the namespaces at or below the path, or all for null.
      *
-     * @throws UnusableFileException if one is empty, or two are for the same thing
+     * @throws UnusableFileException with a line for each file that is empty or malformed, or for the same thing as another
      */
     public static ConfigDirectory read(
-            Path directory, Predicate<String> isInScope, List<String> profiles, Consumer<String> warn) {
-        ConfigDirectory read = new ConfigDirectory(new TreeMap<>(), new TreeMap<>());
-        Map<List<Object>, Path> seen = new HashMap<>();
-        for (Path file : files(directory)) {
-            String namespace =
-                    NamespaceFiles.namespace(directory.relativize(file)).orElse(null);
-            if (namespace == null
-                    && !DOCUMENT.matcher(String.valueOf(file.getFileName())).matches()) {
-                warn.accept(file + " is skipped: it does not end with .yml, .yaml, .properties, .json or .schema");
-            } else if (namespace != null && isInScope.test(namespace)) {
-                Path other = seen.put(List.of(namespace, NamespaceFiles.isSchema(file)), file);
-                if (other != null) {
-                    throw new UnusableFileException(
-                            Escapes.line(other + " and " + file + " are both for " + namespace + "; keep one"));
-                }
-                read.add(namespace, file, profiles, warn);
-            }
-        }
-        return read;
+            Path directory, @Nullable String path, List<String> profiles, Consumer<String> warn) {
+        return new DirectoryReader(directory, path, profiles, warn).read();
+    }
+
+    /** Whether the namespace is at or below the path; true for null. */
+    public static boolean isIn(@Nullable String path, String namespace) {
+        return path == null
+                || path.equals(Grant.EVERYTHING)
+                || (namespace + "/").startsWith(path.replaceFirst("/$", "") + "/");
     }
 
     /** Returns the files in and below the directory, sorted. It follows links, and skips what begins with a dot, as {@code .git} does. */
@@ -89,34 +72,6 @@ public record ConfigDirectory(SortedMap<String, Map<String, String>> values, Sor
     public Set<String> namespaces() {
         return Stream.concat(values.keySet().stream(), rules.keySet().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    /** An empty file may have been cut off, so it removes nothing. */
-    private void add(String namespace, Path file, List<String> profiles, Consumer<String> warn) {
-        byte[] bytes = ConfigFile.bytes(file, FormatLimits.DEFAULTS);
-        boolean isEmpty;
-        if (NamespaceFiles.isSchema(file)) {
-            List<Rule> read = SchemaFile.read(file.toString(), bytes);
-            rules.put(namespace, read);
-            isEmpty = read.isEmpty();
-        } else {
-            ConfigFormat format = ConfigFormat.of(file);
-            Map<String, String> read = ConfigFile.parse(
-                    file.toString(), bytes, format, FormatLimits.DEFAULTS, profiles.toArray(String[]::new));
-            List<String> known = ConfigFile.profiles(file.toString(), bytes, format, FormatLimits.DEFAULTS).stream()
-                    .filter(profile -> !profile.equals("default"))
-                    .toList();
-            if (!known.isEmpty() && profiles.isEmpty()) {
-                warn.accept(file + " has documents for " + String.join(", ", known)
-                        + ", and there is no --profile to choose them");
-            }
-            values.put(namespace, read);
-            isEmpty = read.isEmpty();
-        }
-        if (isEmpty) {
-            throw new UnusableFileException(Escapes.line(file + " is empty; fill or delete it (a cluster keeps what "
-                    + namespace + " has until confab apply --prune)"));
-        }
     }
 
     private static final class Collector extends SimpleFileVisitor<Path> {

@@ -75,6 +75,14 @@ final class AuditEntries {
                     before.map(AuditEntries::candidate),
                     after.map(AuditEntries::candidate));
         }
+        if (SystemNamespaces.isRolloutNotes(namespace)) { // a digest would let a masked password be guessed
+            return new AuditChange(
+                    "rollout-note",
+                    SystemNamespaces.subject(namespace),
+                    key,
+                    before.map(text -> "noted"),
+                    after.map(text -> "noted"));
+        }
         if (SystemNamespaces.isAccess(namespace)) {
             return new AuditChange("grant", SystemNamespaces.subject(namespace), key, before, after);
         }

@@ -254,8 +254,14 @@ public sealed interface Command {
      * Stores the operations as the candidates of a new rollout, if they could be committed now. Immutable.
      *
      * @param isPaused whether it stays at its first step until somebody decides
+     * @param isFromPlan whether it brings the values of files, so that a later plan may abort it
      */
-    record StartRollout(RolloutPlan plan, List<Operation> operations, boolean isPaused) implements Command {
+    record StartRollout(RolloutPlan plan, List<Operation> operations, boolean isPaused, boolean isFromPlan)
+            implements Command {
+
+        public StartRollout(RolloutPlan plan, List<Operation> operations, boolean isPaused) {
+            this(plan, operations, isPaused, false);
+        }
 
         public StartRollout {
             operations = List.copyOf(operations);
@@ -264,6 +270,9 @@ public sealed interface Command {
 
         @Override
         public int rules() {
+            if (isFromPlan) {
+                return Rules.ROLLOUT_NOTES;
+            }
             return plan.labelSteps().isEmpty() ? Rules.ROLLOUTS : Rules.LABEL_STEPS;
         }
     }

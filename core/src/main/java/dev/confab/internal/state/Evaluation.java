@@ -4,6 +4,7 @@ import dev.confab.gossip.wire.Epoch;
 import dev.confab.internal.state.codec.Canonical;
 import dev.confab.internal.state.rollout.RolloutCommands;
 import dev.confab.internal.state.rollout.RolloutConflicts;
+import dev.confab.internal.state.rollout.RolloutNotes;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.internal.state.seal.NewValues;
 import dev.confab.internal.state.seal.SealChange;
@@ -74,7 +75,12 @@ final class Evaluation {
         }
         Command command = Command.Checked.unwrapped(request.command());
         Applied applied = decided(command);
-        return applied.isCarriedOut() && Rollouts.isAnyOpen(after) ? withAborts(applied, command) : applied;
+        if (applied.isCarriedOut() && Rollouts.isAnyOpen(after)) {
+            applied = withAborts(applied, command);
+        }
+        boolean mayAdopt = command instanceof Command.Assign || command instanceof Command.ControlRollout;
+        List<Change> notes = mayAdopt ? RolloutNotes.ofAdopted(before, applied.changes()) : List.of();
+        return notes.isEmpty() ? applied : extended(applied, notes);
     }
 
     /**

@@ -44,6 +44,8 @@ public final class SystemNamespaces {
     /** The labels that the steps of a rollout name, by id. */
     public static final String ROLLOUT_LABELS = PREFIX + "rollout-labels/*";
 
+    private static final String ROLLOUT_NOTES = PREFIX + "rollout-notes/";
+
     private static final String CANDIDATES = PREFIX + "candidates/";
 
     /** Whether grants are enforced; see {@link dev.confab.internal.state.access.Grants}. */
@@ -104,6 +106,15 @@ public final class SystemNamespaces {
     /** Where the values are that an open rollout tries in that namespace, by key. */
     public static String candidates(String namespace) {
         return CANDIDATES + namespace;
+    }
+
+    /** Holds what plans have to know of the rollouts in that namespace. */
+    public static String rolloutNotes(String namespace) {
+        return ROLLOUT_NOTES + namespace;
+    }
+
+    public static boolean isRolloutNotes(String namespace) {
+        return namespace.startsWith(ROLLOUT_NOTES);
     }
 
     public static boolean isCandidates(String namespace) {

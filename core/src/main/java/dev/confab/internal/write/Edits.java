@@ -83,7 +83,7 @@ final class Edits {
         } else if (command instanceof Command.Schedule schedule) {
             return new Command.Schedule(schedule.conditions(), operations, schedule.due());
         } else if (command instanceof Command.StartRollout start) {
-            return new Command.StartRollout(start.plan(), operations, start.isPaused());
+            return new Command.StartRollout(start.plan(), operations, start.isPaused(), start.isFromPlan());
         }
         return command;
     }

@@ -73,6 +73,7 @@ final class ServedCluster implements AutoCloseable {
                 GET access
                 GET grants?principal=user:ann&namespace=NS
                 GET denials
+                POST plans {'values':{'NS':{'a':'1'}},'rules':{'NS':{'a':'required'}},'prune':true}
                 POST searches?pageBytes=1000 {'text':'a'}
                 PUT keys/NS/a?because=why&as=ann&timeout=10s 1
                 PUT keys/NS/b?expiresAfter=1h 2
@@ -109,7 +110,7 @@ final class ServedCluster implements AutoCloseable {
                 POST rollouts?dryRun=true {'namespaces':{'NS':{'values':{'a':'7'}}},'steps':['10%'],'requests':true}
                 POST rollouts {'namespaces':{'NS':{'values':{'a':'7'}}},'steps':[1,'50%'],'observe':'1h','paused':true,'labels':{'zone':'a'}}
                 PUT keys/NS/h 8
-                GET rollouts?open=true
+                GET rollouts?open=true&digests=true
                 GET rollouts/ID
                 GET rollouts/ID/evidence
                 POST rollouts/ID/actions/abort

@@ -21,6 +21,7 @@ import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.api.message.ValueMessages.SchemaView;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
+import dev.confab.internal.api.plan.ClusterReader;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.write.ClientSealing;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -38,7 +40,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster as the commands see it: the operations of the API, and what several commands ask of them. Confined to the command's thread. */
-public final class ClusterClient {
+public final class ClusterClient implements ClusterReader {
     /** The size of the pages in which long lists are read. */
     public static final int PAGE_BYTES = 1 << 20;
 
@@ -163,6 +165,7 @@ public final class ClusterClient {
         return send(ApiRequest.inNamespace("GET", "labels", namespace), LabelsView.class);
     }
 
+    @Override
     public List<PendingView> pending() {
         return send(ApiRequest.get("pending"), PendingList.class).pending();
     }
@@ -195,6 +198,21 @@ public final class ClusterClient {
         return send(ApiRequest.get("head"), HeadView.class);
     }
 
+    @Override
+    public String position() {
+        return head().position();
+    }
+
+    @Override
+    public RolloutList rolloutsWithDigests() {
+        return send(ApiRequest.get("rollouts").withIfKnown("digests", true), RolloutList.class);
+    }
+
+    @Override
+    public Set<String> sealedPrefixes() {
+        return seals().keySet();
+    }
+
     /** Whether the namespace has had no key so far. If the user may not read it, the command's own request will say so. */
     public boolean isUnknown(String namespace) {
         Response response = endpoint.send(
@@ -207,6 +225,7 @@ public final class ClusterClient {
      *
      * @param path null for all, else only those at or below it
      */
+    @Override
     public void forEachNamespace(@Nullable String path, BiConsumer<String, Contents> action) {
         Optional<String> after = Optional.of("");
         while (after.isPresent()) {

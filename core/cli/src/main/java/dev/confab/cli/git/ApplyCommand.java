@@ -6,20 +6,25 @@ import dev.confab.cli.Report;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.rollout.RolloutOptions;
-import dev.confab.cli.sealing.SealedOption;
+import dev.confab.cli.write.DryRunReport;
 import dev.confab.cli.write.WriteCommand;
 import dev.confab.cli.write.Written;
 import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.PlanMessages.SavedPlan;
 import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
-import dev.confab.internal.api.message.RolloutMessages.RolloutView;
+import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
+import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
+import dev.confab.internal.api.plan.Safeguards;
+import dev.confab.internal.api.plan.SealedTexts;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.nio.file.Path;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -50,7 +55,10 @@ public final class ApplyCommand extends WriteCommand {
     @Mixin
     private RolloutOptions options = new RolloutOptions();
 
-    private PlanFile plan = new PlanFile("", Map.of(), List.of());
+    @Option(names = "--force", description = "Give everybody the values of aborted rollouts that the plan has.")
+    private boolean isForced;
+
+    private SavedPlan plan = new SavedPlan("", Map.of(), List.of(), List.of(), Map.of(), List.of());
 
     @Override
     protected void prepare() {
@@ -89,33 +97,76 @@ public final class ApplyCommand extends WriteCommand {
         }
     }
 
-    /** A rollout has no conditions on schemas, so a dry run checks those. */
+    /** The dry run checks the conditions before a rollout is aborted, and those on schemas, which a rollout does not have. */
     private Report apply(ClusterClient cluster, List<String> changed) {
-        ApiRequest patch = plan.addTo(request("PATCH", "namespaces"));
+        ApiRequest patch = writeOptions.addTo(PlanFile.patch(plan));
         cluster.sync();
-        changed.forEach(namespace -> SealedOption.refusePlaintext(cluster, namespace, plan.values(namespace)));
-        requireNoLaterRollout(cluster, changed);
-        if (steps == null || changed.isEmpty()) {
-            return report(cluster, new Written(changed, cluster.send(patch, WriteView.class)));
+        requireSafeguards(cluster, changed);
+        if (steps != null || !plan.aborts().isEmpty() || !plan.leftToRollouts().isEmpty()) {
+            requireAccepted(cluster.dryRun(patch));
         }
-        cluster.dryRun(patch);
-        return startRollout(cluster, rollout(steps));
+        plan.aborts().forEach(id -> abort(cluster, id));
+        Report report = steps == null || changed.isEmpty()
+                ? report(
+                        cluster,
+                        new Written(
+                                plan.namespaces().keySet(),
+                                cluster.send(patch.withIfKnown("setByAll", wait.isGiven()), WriteView.class)))
+                : startRollout(cluster, rollout(steps));
+        return report.with("", Json.object("aborts", plan.aborts().isEmpty() ? null : plan.aborts()));
     }
 
-    /** A rollout changes no namespace until it is promoted. The plan may abort it unannounced, or have started it. */
-    private void requireNoLaterRollout(ClusterClient cluster, List<String> changed) {
-        for (RolloutView rollout : cluster.rollouts()) {
-            if (!plan.rollouts().contains(rollout.id()) && !Collections.disjoint(rollout.namespaces(), changed)) {
-                throw new RefusedException("conflict: rollout " + rollout.id()
-                        + " was started after the plan; nothing was written, plan again");
+    /** The cluster is asked again, since a rollout may have been aborted or a prefix sealed after the plan. */
+    private void requireSafeguards(ClusterClient cluster, List<String> changed) {
+        SealedTexts sealed = new SealedTexts(cluster);
+        Safeguards safeguards = new Safeguards(plan, cluster.rolloutsWithDigests());
+        List<String> refusals = new ArrayList<>();
+        changed.forEach(
+                namespace -> sealed.plaintext(namespace, plan.values(namespace)).ifPresent(refusals::add));
+        safeguards
+                .conflict(cluster.pending())
+                .ifPresent(text -> refusals.add("conflict: " + text + "; nothing was written, plan again"));
+        if (refusals.isEmpty() && steps == null && !isForced) {
+            safeguards
+                    .abortedValues()
+                    .forEach(
+                            text -> refusals.add(
+                                    text
+                                            + "; nothing was written. Take them out of the files, roll them out with --steps, or give them to everybody with --force"));
+        }
+        if (!refusals.isEmpty()) {
+            plan.aborts()
+                    .forEach(id -> refusals.add(
+                            "rollout " + id + " was not stopped either; to do that now: confab rollout abort " + id));
+            throw new RefusedException(refusals);
+        }
+        safeguards.abortsWithoutDigests().forEach(program()::warn);
+    }
+
+    private void requireAccepted(DryRunView dryRun) {
+        Optional<Problem> refusal = DryRunReport.refusal(dryRun);
+        if (refusal.isPresent() && !plan.aborts().isEmpty()) {
+            throw refusal.get();
+        }
+        for (RolloutNotice ended : dryRun.abortedRollouts()) {
+            if (plan.leftToRollouts().containsKey(ended.id())) {
+                throw new RefusedException("the plan leaves keys to rollout " + ended.id()
+                        + ", but would also abort it; nothing was written. Promote or abort it, and plan again");
             }
         }
+    }
+
+    /** It is said at once, because it holds even if the write fails. */
+    private void abort(ClusterClient cluster, String id) {
+        cluster.send(writeOptions.addTo(ApiRequest.of("POST", "rollouts", id, "actions", "abort")), WriteView.class);
+        program().complain(Escapes.line("aborted rollout " + id + ": the files no longer have its values"));
     }
 
     private ApiRequest rollout(List<String> given) {
         Map<String, CandidatesBody> values = new TreeMap<>();
         plan.namespaces()
                 .forEach((namespace, changes) -> values.put(namespace, new CandidatesBody(changes.newValues())));
-        return options.addTo(request("POST", "rollouts"), values, given).ifUnchangedSince(plan.position());
+        return options.addTo(request("POST", "rollouts").withIfKnown("fromPlan", true), values, given)
+                .ifUnchangedSince(plan.position());
     }
 }

@@ -30,10 +30,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the namespaces and schemas of a cluster as the files of a {@link ConfigDirectory}, all or none. Used once. */
@@ -42,6 +44,7 @@ final class DirectoryExport {
     private final Path directory;
     private final ConfigFormat format;
     private final Map<String, String> textsByPath = new TreeMap<>();
+    private final List<String> obstacles = new ArrayList<>();
     private final Set<String> namespaces = new TreeSet<>();
 
     DirectoryExport(ConfabCommand program, Path directory, ConfigFormat format) {
@@ -54,7 +57,10 @@ final class DirectoryExport {
     Report write(ClusterClient cluster, @Nullable String path) {
         requireNoFiles(path);
         cluster.forEachNamespace(path, this::add);
-        if (namespaces.isEmpty()) {
+        if (!obstacles.isEmpty()) {
+            obstacles.add("nothing was exported; correct these, or leave their namespaces out with --in");
+            throw new RefusedException(obstacles);
+        } else if (namespaces.isEmpty()) {
             throw new RefusedException("there is no key or rule" + (path == null ? "" : " at or below " + path)
                     + " that you may read; nothing was exported");
         }
@@ -79,7 +85,7 @@ final class DirectoryExport {
     private void requireNoFiles(@Nullable String path) {
         for (Path file : Files.exists(directory) ? ConfigDirectory.files(directory) : List.<Path>of()) {
             if (NamespaceFiles.namespace(directory.relativize(file))
-                    .filter(Planner.scope(path))
+                    .filter(name -> ConfigDirectory.isIn(path, name))
                     .isPresent()) {
                 throw new RefusedException(
                         Escapes.line(
@@ -91,9 +97,9 @@ final class DirectoryExport {
 
     private void add(String namespace, Contents contents) {
         if (contents.isSealed() && !contents.values().values().stream().allMatch(Secrets.ALL::isSealed)) {
-            throw new RefusedException(
+            obstacles.add(
                     namespace
-                            + " is sealed but still has plaintext, which must not get into a repository; run confab sealing reseal first. Nothing was exported");
+                            + " is sealed but still has plaintext, which must not get into a repository; run confab sealing reseal first");
         }
         if (!contents.values().isEmpty()) {
             namespaces.add(namespace);
@@ -113,26 +119,47 @@ final class DirectoryExport {
 
     /** A file that reads back as something else would make the first plan change the cluster. */
     private void addValues(String namespace, Map<String, String> values) {
-        String why;
-        try {
-            String text = format.render(values);
-            Comparison lost = Comparison.of(
-                    "", values, "", ConfigFile.parse(namespace, text.getBytes(UTF_8), format, FormatLimits.DEFAULTS));
-            if (lost.isEmpty()) {
-                textsByPath.put(
-                        NamespaceFiles.path(namespace) + "."
-                                + (format == ConfigFormat.YAML
-                                        ? "yml"
-                                        : format.name().toLowerCase(Locale.ROOT)),
-                        text);
-                return;
-            }
-            why = "the key " + lost.keys().iterator().next() + " would be read back differently";
-        } catch (IllegalArgumentException | ConfigFormatException e) {
-            why = Failure.message(e).replace("; nothing was imported", "");
+        Optional<String> fault = fault(format, values);
+        if (fault.isEmpty()) {
+            textsByPath.put(
+                    NamespaceFiles.path(namespace) + "."
+                            + (format == ConfigFormat.YAML
+                                    ? "yml"
+                                    : format.name().toLowerCase(Locale.ROOT)),
+                    format.render(values));
+            return;
         }
-        throw new RefusedException(Escapes.line("cannot export  " + namespace + ": " + why
-                + ". Correct that, or leave it out with --in; nothing was exported"));
+        String other = Stream.of(ConfigFormat.values())
+                .filter(each -> fault(each, values).isEmpty())
+                .findFirst()
+                .map(each -> "export with --format " + each.name().toLowerCase(Locale.ROOT) + ", or ")
+                .orElse("");
+        Map<String, String> rest = new TreeMap<>(values);
+        values.forEach((key, value) -> fault(format, Map.of(key, value)).ifPresent(why -> {
+            rest.remove(key);
+            obstacles.add("cannot export " + key + " of " + namespace + ": " + why + "; " + other
+                    + "put it under another key and remove this one");
+        }));
+        fault(format, rest)
+                .ifPresent(why -> obstacles.add(
+                        "cannot export " + namespace + ": " + why + "; " + other + "rename or remove some keys"));
+    }
+
+    private static Optional<String> fault(ConfigFormat format, Map<String, String> values) {
+        try {
+            Comparison lost = Comparison.of(
+                    "",
+                    values,
+                    "",
+                    ConfigFile.parse("its file", format.render(values).getBytes(UTF_8), format, FormatLimits.DEFAULTS));
+            return lost.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(String.join(", ", lost.keys()) + " would be read back differently");
+        } catch (ConfigFormatException e) {
+            return Optional.of(e.reason());
+        } catch (IllegalArgumentException e) {
+            return Optional.of(Failure.message(e));
+        }
     }
 
     /** Each file is new, so two names that the file system takes for one fail. */

@@ -6,7 +6,6 @@ import dev.confab.cli.ExitCode;
 import dev.confab.cli.Failure;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
-import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.node.StatusReport;
 import dev.confab.cli.rollout.RolloutNotices;
@@ -15,11 +14,15 @@ import dev.confab.cli.write.Approval;
 import dev.confab.cli.write.Preview;
 import dev.confab.cli.write.Written;
 import dev.confab.internal.api.Problem;
-import dev.confab.internal.api.message.ValueMessages.PendingView;
+import dev.confab.internal.api.message.PlanMessages.PlanBody;
+import dev.confab.internal.api.message.PlanMessages.PlanView;
+import dev.confab.internal.api.message.PlanMessages.SavedPlan;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
+import dev.confab.internal.api.plan.Planner;
 import dev.confab.internal.directory.ConfigDirectory;
 import dev.confab.internal.directory.NamespaceFiles;
+import dev.confab.internal.directory.SchemaFile;
 import dev.confab.internal.json.Json;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,7 +92,7 @@ public final class PlanCommand extends ClusterCommand {
             }
             PlanFile.deleteEarlier(out);
         }
-        files = ConfigDirectory.read(directory, Planner.scope(path), profiles, program()::warn);
+        files = ConfigDirectory.read(directory, path, profiles, program()::warn);
         if (files.namespaces().isEmpty()) {
             throw new RefusedException(directory + " has no file of values or rules"
                     + (path == null
@@ -102,17 +105,21 @@ public final class PlanCommand extends ClusterCommand {
     @Override
     protected Report run(ClusterClient cluster) {
         cluster.sync();
-        files.values().forEach((namespace, values) -> SealedOption.refusePlaintext(cluster, namespace, values));
+        Map<String, Map<String, String>> rules = new TreeMap<>();
+        files.rules().forEach((namespace, all) -> rules.put(namespace, SchemaFile.texts(all, Map.of())));
+        PlanBody body = new PlanBody(files.values(), rules, Optional.ofNullable(path), isPruning);
         for (int attempt = 1; ; attempt++) {
-            Planner planner = new Planner(files, isPruning);
-            PlanFile plan = planner.plan(cluster, path);
+            PlanView view = new Planner(body, cluster).plan();
+            if (!view.refusals().isEmpty()) {
+                throw new RefusedException(view.refusals());
+            }
             try {
-                DryRunView dryRun = cluster.dryRun(plan.addTo(ApiRequest.of("PATCH", "namespaces")));
-                warn(cluster, plan);
+                DryRunView dryRun = cluster.dryRun(PlanFile.patch(view.plan()));
+                warn(cluster, view);
                 if (out != null && dryRun.refusal().isEmpty()) {
-                    plan.write(out);
+                    PlanFile.write(view.plan(), out);
                 }
-                return report(planner, dryRun);
+                return report(view, dryRun);
             } catch (Problem e) {
                 if (!Written.isConflict(e) || attempt == Approval.ATTEMPTS_MAX) {
                     throw e;
@@ -122,19 +129,26 @@ public final class PlanCommand extends ClusterCommand {
     }
 
     /** A missing right to write is no refusal here: a plan for review often has only {@code READ}. */
-    private Report report(Planner planner, DryRunView dryRun) {
+    private Report report(PlanView view, DryRunView dryRun) {
+        SavedPlan plan = view.plan();
         Optional<String> refusal = dryRun.refusal().map(Problem::read).map(Failure::text);
         List<Diff> differences =
                 Diff.all(dryRun.differences()).stream().map(Preview::titled).toList();
         int keys = Diff.keys(differences);
-        boolean differs = keys > 0 || refusal.isPresent() || !planner.leftToRollouts.isEmpty();
+        boolean differs = keys > 0
+                || refusal.isPresent()
+                || !plan.leftToRollouts().isEmpty()
+                || !plan.aborts().isEmpty()
+                || !plan.leftTemporary().isEmpty();
         String summary = differs
                 ? keys + (keys == 1 ? " change\n" : " changes\n")
                 : "no changes: the cluster has what the files say\n";
-        StringBuilder notes = new StringBuilder(StatusReport.lines(LEFT_ALONE, planner.leftAlone)
-                + StatusReport.lines(LEFT_ALONE + "the schema of ", planner.schemasLeftAlone));
-        planner.leftToRollouts.forEach(
-                (id, left) -> notes.append(StatusReport.lines("left to rollout " + id + ": ", left)));
+        StringBuilder notes = new StringBuilder(StatusReport.lines(LEFT_ALONE, view.leftAlone())
+                + StatusReport.lines(LEFT_ALONE + "the schema of ", view.schemasLeftAlone()));
+        plan.leftToRollouts()
+                .forEach((id, left) -> notes.append(StatusReport.lines("left to rollout " + id + ": ", left)));
+        notes.append(
+                StatusReport.lines("the files no longer have its values, so apply aborts rollout ", plan.aborts()));
         return new Report(
                         refusal.isPresent() || (isChecking && differs) ? ExitCode.REFUSED : ExitCode.DONE,
                         Diff.text(differences) + (refusal.isEmpty() ? summary : ""),
@@ -143,39 +157,31 @@ public final class PlanCommand extends ClusterCommand {
                                 .with("accepted", refusal.isEmpty())
                                 .with("differs", differs)
                                 .with("changes", Diff.jsonByNamespace(differences))
-                                .with("leftAlone", planner.leftAlone)
-                                .with("schemasLeftAlone", planner.schemasLeftAlone)
-                                .with("leftToRollouts", planner.leftToRollouts)
-                                .with("refusal", refusal))
-                .with(RolloutNotices.ofDryRun(dryRun));
+                                .with("leftAlone", view.leftAlone())
+                                .with("schemasLeftAlone", view.schemasLeftAlone())
+                                .with("leftToRollouts", plan.leftToRollouts())
+                                .with("refusal", refusal)
+                                .with("aborts", plan.aborts())
+                                .with("leftTemporary", plan.leftTemporary())
+                                .with("abortedValues", view.abortedValues())
+                                .with("warnings", view.warnings()))
+                .with(RolloutNotices.ofDryRun(dryRun).without(plan.aborts()));
     }
 
-    private void warn(ClusterClient cluster, PlanFile plan) {
-        cluster.temporaryValues().forEach(value -> warnOfTemporary(value, plan));
+    private void warn(ClusterClient cluster, PlanView view) {
+        SavedPlan plan = view.plan();
+        view.warnings().forEach(program()::warn);
+        view.abortedValues().forEach(text -> program().warn(text + "; apply refuses that without --steps or --force"));
         for (String namespace : plan.changing(NamespacePatch::newValues)) {
             Map<String, String> changed = new TreeMap<>(files.values().getOrDefault(namespace, Map.of()));
             changed.keySet().retainAll(plan.values(namespace).keySet());
-            SealedOption.warnOfSealedTexts(program(), cluster, namespace, changed);
-            if (cluster.sealKey(namespace).isPresent()
-                    && !changed.isEmpty()
-                    && files.rules().containsKey(namespace)) {
+            if (cluster.sealKey(namespace).isEmpty()) {
+                SealedOption.warnOfSealedTexts(program(), cluster, namespace, changed);
+            } else if (!changed.isEmpty() && files.rules().containsKey(namespace)) {
                 program()
                         .warn("the values of " + namespace
                                 + " are sealed already, so of its schema only required is checked");
             }
-        }
-    }
-
-    private void warnOfTemporary(PendingView value, PlanFile plan) {
-        String temporary = value.id() + " has a temporary value of " + value.author() + " until " + value.due();
-        if (plan.values(value.namespace().orElseThrow()).containsKey(value.key().orElseThrow())) {
-            program().warn(temporary + ", which this plan replaces");
-        } else if (files.values()
-                .getOrDefault(value.namespace().orElseThrow(), Map.of())
-                .containsKey(value.key().orElseThrow())) {
-            program()
-                    .warn(temporary + ", and will then differ from its file; to keep it: confab pending cancel "
-                            + value.id());
         }
     }
 }

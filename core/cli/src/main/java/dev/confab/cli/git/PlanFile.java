@@ -5,10 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.format.ConfigFile;
-import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
+import dev.confab.internal.api.message.PlanMessages.SavedPlan;
 import dev.confab.internal.api.message.WriteMessages.PatchBody;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.json.Members;
 import dev.confab.model.Token;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,35 +19,32 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
-/**
- * What {@code plan} found and {@code apply} writes. It has only what changes, and no value that is not in the files. Immutable.
- *
- * @param position none of the namespaces may have changed since
- * @param namespaces as the operation takes them: {@code values} and {@code rules} of each, null for what is removed
- * @param rollouts the ids of all that there were, open or ended
- */
-record PlanFile(String position, @Json.Required Map<String, NamespacePatch> namespaces, List<String> rollouts) {
+/** The file that {@code plan} writes and {@code apply} reads. */
+final class PlanFile {
+
     private static final int FORMAT = 1;
+
+    /** For a plan that aborts rollouts, which 0.3.0 would apply without doing so. */
+    private static final int FORMAT_WITH_ABORTS = 2;
+
     private static final int BYTES_MAX = 256 << 20;
 
+    private PlanFile() {}
+
     /** @throws RefusedException if the file is no plan */
-    static PlanFile read(Path file) {
+    static SavedPlan read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             JsonObject json = JsonObject.parse(UTF_8.newDecoder()
                     .decode(ByteBuffer.wrap(in.readNBytes(BYTES_MAX)))
                     .toString());
-            if (json.number("confabPlan") != FORMAT) {
-                throw new IllegalArgumentException(
-                        "it is of format " + json.number("confabPlan") + ", and this release reads " + FORMAT);
+            if (json.number("confabPlan") != FORMAT && json.number("confabPlan") != FORMAT_WITH_ABORTS) {
+                throw new IllegalArgumentException("it is of format " + json.number("confabPlan")
+                        + ", and this release reads up to " + FORMAT_WITH_ABORTS);
             }
 
-            PlanFile plan = json.as(PlanFile.class);
-            var unused = Token.parse(plan.position);
+            SavedPlan plan = json.as(SavedPlan.class);
+            var unused = Token.parse(plan.position());
             return plan;
         } catch (IOException | IllegalArgumentException e) {
             throw new RefusedException(file + " must be what confab plan --out wrote, but is not: "
@@ -54,33 +52,17 @@ record PlanFile(String position, @Json.Required Map<String, NamespacePatch> name
         }
     }
 
-    void write(Path file) {
-        ConfigFile.replace(
-                file,
-                Json.line(Json.object()
-                                .with("confabPlan", FORMAT)
-                                .with("position", position)
-                                .with("namespaces", namespaces)
-                                .with("rollouts", rollouts))
-                        .getBytes(UTF_8));
+    static void write(SavedPlan plan, Path file) {
+        Members json = Json.object("confabPlan", plan.aborts().isEmpty() ? FORMAT : FORMAT_WITH_ABORTS)
+                .withAll(Json.copyOf(plan));
+        ConfigFile.replace(file, Json.line(json).getBytes(UTF_8));
     }
 
-    /** Returns the request with this plan as its body and its condition. */
-    ApiRequest addTo(ApiRequest patch) {
-        return patch.withBody(new PatchBody(namespaces)).ifUnchangedSince(position);
-    }
-
-    /** The namespaces whose values or rules it changes, as that member says. */
-    List<String> changing(Function<NamespacePatch, Map<String, ?>> member) {
-        return namespaces.entrySet().stream()
-                .filter(entry -> !member.apply(entry.getValue()).isEmpty())
-                .map(Map.Entry::getKey)
-                .toList();
-    }
-
-    /** The new values of a namespace, with null for a key that is removed. */
-    Map<String, @Nullable String> values(String namespace) {
-        return namespaces.containsKey(namespace) ? namespaces.get(namespace).newValues() : Map.of();
+    /** Returns the write of that plan, with its condition. */
+    static ApiRequest patch(SavedPlan plan) {
+        return ApiRequest.of("PATCH", "namespaces")
+                .withBody(new PatchBody(plan.namespaces()))
+                .ifUnchangedSince(plan.position());
     }
 
     /** Deletes the file if it is a plan, so that a script cannot go on with it after a later plan was refused. */

@@ -40,6 +40,14 @@ public record RolloutNotices(String verb, List<RolloutNotice> aborted, List<Roll
         return aborted.stream().map(rollout -> rollout.id()).toList();
     }
 
+    /** Returns this without those rollouts, which the command names itself. */
+    public RolloutNotices without(List<String> ids) {
+        return new RolloutNotices(
+                verb,
+                aborted,
+                open.stream().filter(each -> !ids.contains(each.id())).toList());
+    }
+
     /** A line for each rollout. */
     public String text() {
         return Stream.concat(

@@ -18,7 +18,7 @@ public final class DryRunReport {
     private DryRunReport() {}
 
     /** What the write would fail with; the voters check rights first. */
-    static Optional<Problem> refusal(DryRunView dryRun) {
+    public static Optional<Problem> refusal(DryRunView dryRun) {
         return dryRun.denial().or(() -> dryRun.refusal()).map(Problem::read);
     }
 

@@ -32,7 +32,10 @@ public interface RolloutMessages {
     /** What a writer has to know of a rollout in one of its namespaces. */
     record RolloutNotice(String id, List<String> namespaces, String author, String progress, String audience) {}
 
-    record RolloutList(List<RolloutView> rollouts) {}
+    record RolloutList(List<RolloutView> rollouts, Optional<List<AbortedCandidates>> aborted) {}
+
+    /** What an aborted rollout tried in one namespace. */
+    record AbortedCandidates(String rollout, String namespace, List<String> digests) {}
 
     record RolloutView(
             String id,
@@ -53,7 +56,8 @@ public interface RolloutMessages {
             List<DifferenceView> differences,
             List<String> nodes,
             List<String> cutOffHolders,
-            Map<String, String> otherNodes) {
+            Map<String, String> otherNodes,
+            @Json.Flag boolean fromPlan) {
 
         public RolloutNotice notice() {
             return new RolloutNotice(id, namespaces, author, progress, audience);

@@ -25,6 +25,7 @@ enum ReservedNamespace {
     ROLLOUTS(SystemNamespaces.ROLLOUTS),
     ENDED_ROLLOUTS(SystemNamespaces.ENDED_ROLLOUTS),
     ROLLOUT_LABELS(SystemNamespaces.ROLLOUT_LABELS),
+    ROLLOUT_NOTES(SystemNamespaces.rolloutNotes("")),
     CANDIDATES(SystemNamespaces.candidates("")),
     CONTINUATIONS(SystemNamespaces.CONTINUATIONS),
     PINNED_VOTERS(SystemNamespaces.PINNED_VOTERS),

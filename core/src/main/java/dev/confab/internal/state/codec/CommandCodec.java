@@ -43,6 +43,7 @@ final class CommandCodec {
     private static final int ADMIT_NODES = 15;
     private static final int CONTINUE = 16;
     private static final int START_ROLLOUT_BY_LABELS = 17;
+    private static final int START_PLANNED_ROLLOUT = 18;
 
     private static final int REMOVE = 0;
     private static final int PUT = 1;
@@ -126,7 +127,8 @@ final class CommandCodec {
     }
 
     private static WireWriter writeStartRollout(WireWriter writer, Command.StartRollout start) {
-        writer.writeByte(startCode(start.plan())).writeString(RolloutText.of(start.plan()));
+        writer.writeByte(start.isFromPlan() ? START_PLANNED_ROLLOUT : startCode(start.plan()))
+                .writeString(RolloutText.of(start.plan()));
         writeOperations(writer, start.operations());
         return writer.writeBoolean(start.isPaused());
     }
@@ -162,7 +164,8 @@ final class CommandCodec {
                 || code == SCHEDULE
                 || code == CHECKED
                 || code == START_ROLLOUT
-                || code == START_ROLLOUT_BY_LABELS;
+                || code == START_ROLLOUT_BY_LABELS
+                || code == START_PLANNED_ROLLOUT;
     }
 
     /** Throws {@link UnknownMessageException} for a command of a later release. */
@@ -181,7 +184,7 @@ final class CommandCodec {
             case COMPACT -> readCompact(reader);
             case UPGRADE_RULES -> new Command.UpgradeRules(reader.readCount(Integer.MAX_VALUE));
             case CHANGE_LIMITS -> readChangeLimits(reader);
-            case START_ROLLOUT, START_ROLLOUT_BY_LABELS -> readStartRollout(reader, kind);
+            case START_ROLLOUT, START_ROLLOUT_BY_LABELS, START_PLANNED_ROLLOUT -> readStartRollout(reader, kind);
             case CONTROL_ROLLOUT -> readControlRollout(reader);
             case ADMIT_NODES -> readAdmitNodes(reader);
             default -> throw new UnknownMessageException("commands of kind " + kind);
@@ -211,11 +214,12 @@ final class CommandCodec {
 
     private static Command readStartRollout(WireReader reader, int kind) {
         RolloutPlan plan = RolloutText.plan(reader.readString(RolloutText.BYTES_MAX));
-        if (kind != startCode(plan)) {
+        if (kind != startCode(plan) && kind != START_PLANNED_ROLLOUT) {
             throw new MalformedException(
                     "a rollout with these steps must be of kind " + startCode(plan) + ", was " + kind);
         }
-        return new Command.StartRollout(plan, readOperations(reader), reader.readBoolean());
+        return new Command.StartRollout(
+                plan, readOperations(reader), reader.readBoolean(), kind == START_PLANNED_ROLLOUT);
     }
 
     private static Command readControlRollout(WireReader reader) {
@@ -244,9 +248,10 @@ final class CommandCodec {
         return switch (kind) {
             case UPDATE -> new Command.Checked(readUpdate(reader), looks, isForced);
             case ASSIGN -> new Command.Checked(readAssign(reader), looks, isForced);
-            case START_ROLLOUT, START_ROLLOUT_BY_LABELS ->
+            case START_ROLLOUT, START_ROLLOUT_BY_LABELS, START_PLANNED_ROLLOUT ->
                 new Command.Checked(readStartRollout(reader, kind), looks, isForced);
-            default -> throw new MalformedException("a checked command must be of kind 2, 3, 13 or 17, was " + kind);
+            default ->
+                throw new MalformedException("a checked command must be of kind 2, 3, 13, 17 or 18, was " + kind);
         };
     }
 

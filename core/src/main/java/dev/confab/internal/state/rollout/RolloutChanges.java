@@ -5,6 +5,7 @@ import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.rollout.RolloutPhase;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -54,6 +55,9 @@ final class RolloutChanges {
             changes.add(state.change(SystemNamespaces.ROLLOUTS, rollout.id(), null));
             changes.add(state.change(SystemNamespaces.ENDED_ROLLOUTS, rollout.id(), RolloutText.of(rollout)));
             for (String namespace : rollout.namespaces()) {
+                if (rollout.progress().phase() == RolloutPhase.ABORTED) {
+                    changes.addAll(RolloutNotes.ofAbort(state, rollout.id(), namespace));
+                }
                 String candidates = SystemNamespaces.candidates(namespace);
                 state.namespace(candidates).keys().forEach(key -> changes.add(state.change(candidates, key, null)));
             }

@@ -10,6 +10,7 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.rollout.RolloutPhase;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -69,7 +70,11 @@ public final class RolloutCommands {
                         .sorted()
                         .toList(),
                 new RolloutProgress(phase, 0, 0, Admission.NOBODY, "").requesting(1, command.plan()));
-        return new Result.Accepted(cause, List.of(), RolloutChanges.started(state, rollout, operations));
+        List<Change> entries = new ArrayList<>(RolloutChanges.started(state, rollout, operations));
+        if (command.isFromPlan()) {
+            entries.addAll(RolloutNotes.planned(state, rollout));
+        }
+        return new Result.Accepted(cause, List.of(), entries);
     }
 
     private Optional<String> obstacle(Collection<Operation> operations) {

@@ -1,0 +1,59 @@
+package dev.confab.internal.api.message;
+
+import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
+import dev.confab.internal.directory.ConfigDirectory;
+import dev.confab.internal.json.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** What would make the cluster equal to some files. */
+public interface PlanMessages {
+
+    /** All values and all rules of the namespaces that have a file of that kind. */
+    record PlanBody(
+            Map<String, Map<String, String>> values,
+            Map<String, Map<String, String>> rules,
+            Optional<String> in,
+            boolean prune) {
+
+        public boolean covers(String namespace) {
+            return ConfigDirectory.isIn(in.orElse(null), namespace);
+        }
+    }
+
+    /** What to write, and what that rests on. It has only what changes, and no value that is not in the files. A plan file holds this. */
+    record SavedPlan(
+            String position,
+            @Json.Required Map<String, NamespacePatch> namespaces,
+            List<String> rollouts,
+            List<String> aborts,
+            Map<String, List<String>> leftToRollouts,
+            List<String> leftTemporary) {
+
+        /** The namespaces whose values or rules it changes. */
+        public List<String> changing(Function<NamespacePatch, Map<String, ?>> part) {
+            return namespaces.entrySet().stream()
+                    .filter(entry -> !part.apply(entry.getValue()).isEmpty())
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+
+        /** The new values of a namespace, with null for a key that is removed. */
+        public Map<String, @Nullable String> values(String namespace) {
+            NamespacePatch patch = namespaces.get(namespace);
+            return patch == null ? new TreeMap<>() : patch.newValues();
+        }
+    }
+
+    record PlanView(
+            SavedPlan plan,
+            List<String> leftAlone,
+            List<String> schemasLeftAlone,
+            List<String> abortedValues,
+            List<String> warnings,
+            List<String> refusals) {}
+}

@@ -1,0 +1,187 @@
+package dev.confab.internal.api.plan;
+
+import dev.confab.access.Grant;
+import dev.confab.history.Comparison;
+import dev.confab.internal.api.message.PlanMessages.PlanBody;
+import dev.confab.internal.api.message.PlanMessages.PlanView;
+import dev.confab.internal.api.message.PlanMessages.SavedPlan;
+import dev.confab.internal.api.message.RolloutMessages.RolloutList;
+import dev.confab.internal.api.message.RolloutMessages.RolloutView;
+import dev.confab.internal.api.message.ValueMessages.Contents;
+import dev.confab.internal.api.message.ValueMessages.PendingView;
+import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
+import dev.confab.internal.directory.SchemaFile;
+import dev.confab.internal.node.Diagnosis;
+import dev.confab.schema.Rule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Compares files with the cluster, and with what the cluster is about to do by itself. Used once. */
+public final class Planner {
+
+    private final PlanBody files;
+    private final ClusterReader cluster;
+
+    /** The new values of the namespaces that the plan is in charge of, with null for a removal. */
+    private final Map<String, Map<String, @Nullable String>> values = new TreeMap<>();
+
+    private final Map<String, NamespacePatch> patches = new TreeMap<>();
+    private final List<String> leftAlone = new ArrayList<>();
+    private final List<String> schemasLeftAlone = new ArrayList<>();
+    private final Map<String, List<String>> leftToRollouts = new TreeMap<>();
+    private final List<String> leftTemporary = new ArrayList<>();
+    private final List<String> aborts = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    public Planner(PlanBody files, ClusterReader cluster) {
+        this.files = files;
+        this.cluster = cluster;
+    }
+
+    /** The position comes first, so a write with it fails if what was read after it has changed. */
+    public PlanView plan() {
+        String position = cluster.position();
+        RolloutList rollouts = cluster.rolloutsWithDigests();
+        List<RolloutView> open = rollouts.rollouts().stream()
+                .filter(each -> each.phase().isOpen())
+                .toList();
+        List<PendingView> pending = cluster.pending();
+        compareAll();
+        pending.forEach(this::consider);
+        open.forEach(this::consider);
+
+        SavedPlan plan = new SavedPlan(
+                position,
+                patches,
+                rollouts.rollouts().stream().map(RolloutView::id).toList(),
+                aborts,
+                leftToRollouts,
+                leftTemporary);
+        Safeguards safeguards = new Safeguards(plan, rollouts);
+        warnings.addAll(safeguards.abortsWithoutDigests());
+        SealedTexts sealed = new SealedTexts(cluster);
+        List<String> refusals = new ArrayList<>();
+        files.values()
+                .forEach((namespace, all) -> sealed.plaintext(namespace, all).ifPresent(refusals::add));
+        refusals.addAll(sealed.moved(values));
+        return new PlanView(plan, leftAlone, schemasLeftAlone, safeguards.abortedValues(), warnings, refusals);
+    }
+
+    private void compareAll() {
+        Set<String> unseen = new TreeSet<>(files.values().keySet());
+        unseen.addAll(files.rules().keySet());
+        if (unseen.isEmpty() || !unseen.stream().allMatch(files::covers)) {
+            throw new IllegalArgumentException("a plan must have values or rules, all at or below its path");
+        }
+        cluster.forEachNamespace(
+                files.in().filter(path -> !path.equals(Grant.EVERYTHING)).orElse(null), (namespace, present) -> {
+                    unseen.remove(namespace);
+                    compare(namespace, present);
+                });
+        unseen.forEach(namespace -> compare(namespace, Contents.NONE));
+    }
+
+    private void compare(String namespace, Contents present) {
+        Map<String, @Nullable String> newRules = null;
+        if (files.values().containsKey(namespace)
+                || (files.prune() && !present.values().isEmpty())) {
+            values.put(namespace, changes(present.values(), files.values().getOrDefault(namespace, Map.of())));
+        } else if (!present.values().isEmpty()) {
+            leftAlone.add(namespace);
+        }
+        if (files.rules().containsKey(namespace)
+                || (files.prune() && !present.rules().isEmpty())) {
+            List<Rule> wanted = files.rules().getOrDefault(namespace, Map.of()).entrySet().stream()
+                    .map(rule -> Rule.parse(rule.getKey(), rule.getValue()))
+                    .toList();
+            newRules = changes(present.rules(), SchemaFile.texts(wanted, present.rules()));
+        } else if (!present.rules().isEmpty()) {
+            schemasLeftAlone.add(namespace);
+        }
+        if (values.containsKey(namespace) || newRules != null) {
+            patches.put(
+                    namespace,
+                    new NamespacePatch(Optional.ofNullable(values.get(namespace)), Optional.ofNullable(newRules)));
+        }
+    }
+
+    /** A temporary value stays if the file agrees with what will return. */
+    private void consider(PendingView pending) {
+        if (pending.namespaces().stream().noneMatch(this::isInCharge)) {
+            return;
+        } else if (pending.key().isEmpty()) {
+            warnings.add("scheduled change " + pending.id() + " of " + pending.author() + " is due at " + pending.due()
+                    + " in " + String.join(", ", pending.namespaces())
+                    + ", whatever the files say; to drop it: confab pending cancel " + pending.id());
+            return;
+        }
+        String namespace = pending.namespace().orElseThrow();
+        String key = pending.key().get();
+        String temporary = pending.id() + " has a temporary value of " + pending.author() + " until " + pending.due();
+        if (wanted(namespace, key).equals(pending.restores())) {
+            newValues(namespace).remove(key);
+            leftTemporary.add(pending.id());
+            warnings.add(temporary + ", which stays; the files agree with what returns then");
+        } else if (newValues(namespace).containsKey(key)) {
+            warnings.add(temporary + ", which this plan replaces");
+        } else {
+            warnings.add(temporary + ", and will then differ from its file; to keep it: confab pending cancel "
+                    + pending.id());
+        }
+    }
+
+    /** To write a candidate would give it to everybody at once, so a rollout that goes on keeps its keys. */
+    private void consider(RolloutView rollout) {
+        List<Candidate> candidates = Candidate.of(rollout)
+                .filter(each -> files.covers(each.namespace()))
+                .toList();
+        List<Candidate> unwanted = candidates.stream()
+                .filter(each -> !wanted(each.namespace(), each.key()).equals(each.value()))
+                .toList();
+        if (!unwanted.isEmpty()
+                && rollout.fromPlan()
+                && rollout.namespaces().stream().allMatch(this::isInCharge)) {
+            aborts.add(rollout.id());
+        } else if (unwanted.stream()
+                .noneMatch(each -> newValues(each.namespace()).containsKey(each.key()))) { // else the write aborts it
+            for (Candidate each : candidates) {
+                if (newValues(each.namespace()).remove(each.key(), each.value().orElse(null))) {
+                    leftToRollouts
+                            .computeIfAbsent(rollout.id(), absent -> new ArrayList<>())
+                            .add(each.name());
+                }
+            }
+            if (!unwanted.isEmpty()) {
+                warnings.add("rollout " + rollout.id() + " of " + rollout.author()
+                        + " goes on, and brings what the files do not say for "
+                        + Diagnosis.names(unwanted.stream().map(Candidate::name).toList())
+                        + "; to end it: confab rollout abort " + rollout.id());
+            }
+        }
+    }
+
+    private boolean isInCharge(String namespace) {
+        return values.containsKey(namespace) || (files.prune() && files.covers(namespace));
+    }
+
+    private Optional<String> wanted(String namespace, String key) {
+        return Optional.ofNullable(
+                files.values().getOrDefault(namespace, Map.of()).get(key));
+    }
+
+    private Map<String, @Nullable String> newValues(String namespace) {
+        return values.getOrDefault(namespace, new TreeMap<>());
+    }
+
+    private static Map<String, @Nullable String> changes(Map<String, String> present, Map<String, String> wanted) {
+        Map<String, @Nullable String> changes = new TreeMap<>();
+        Comparison.of("", present, "", wanted).keys().forEach(key -> changes.put(key, wanted.get(key)));
+        return changes;
+    }
+}

@@ -1,0 +1,134 @@
+package dev.confab.internal.directory;
+
+import dev.confab.format.ConfigFile;
+import dev.confab.format.ConfigFormat;
+import dev.confab.format.ConfigFormatException;
+import dev.confab.format.FormatLimits;
+import dev.confab.internal.text.Escapes;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads all files of a {@link ConfigDirectory}, and warns of what their authors may have meant otherwise. Used once. */
+final class DirectoryReader {
+
+    private static final Pattern DOCUMENT = Pattern.compile("(?i).*\\.(md|txt|adoc|pub)|README|LICENSE|(CODE)?OWNERS");
+    private static final Pattern SHARED_IN_SPRING_CLOUD = Pattern.compile("(.*/)?application|application-[^/]+");
+    private static final Pattern WITH_PROFILE =
+            Pattern.compile("[^/]+-(dev|development|test|qa|uat|stage|staging|prod|production|local|docker|cloud)");
+    private static final String RECIPE = "; see \"Move from Spring Cloud Config\" in the guide";
+
+    private final Path directory;
+    private final @Nullable String path;
+    private final List<String> profiles;
+    private final Consumer<String> warn;
+    private final ConfigDirectory read = new ConfigDirectory(new TreeMap<>(), new TreeMap<>());
+    private final Map<List<Object>, Path> seen = new HashMap<>();
+    private final Set<String> knownProfiles = new TreeSet<>();
+    private final List<RuntimeException> failures = new ArrayList<>();
+    private boolean hasNamedSpringCloud;
+
+    DirectoryReader(Path directory, @Nullable String path, List<String> profiles, Consumer<String> warn) {
+        this.directory = directory;
+        this.path = path;
+        this.profiles = profiles;
+        this.warn = warn;
+    }
+
+    ConfigDirectory read() {
+        for (Path file : ConfigDirectory.files(directory)) {
+            try {
+                visit(file);
+            } catch (UnusableFileException | ConfigFormatException | UncheckedIOException e) {
+                failures.add(e);
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.size() == 1
+                    ? failures.get(0)
+                    : new UnusableFileException(failures.stream()
+                            .map(failure -> String.valueOf(failure.getMessage()))
+                            .collect(Collectors.joining("\n")));
+        }
+        profiles.stream()
+                .filter(profile -> !knownProfiles.contains(profile) && !profile.equals("default"))
+                .forEach(profile -> warn.accept("no document is for the profile " + profile + ", so it changes no value"
+                        + (knownProfiles.isEmpty() ? "" : "; the files have " + String.join(", ", knownProfiles))));
+        return read;
+    }
+
+    private void visit(Path file) {
+        String namespace = NamespaceFiles.namespace(directory.relativize(file)).orElse(null);
+        if (namespace == null) {
+            if (!DOCUMENT.matcher(String.valueOf(file.getFileName())).matches()) {
+                warn.accept(file + " is skipped: it does not end with .yml, .yaml, .properties, .json or .schema");
+            }
+            return;
+        }
+        if (!hasNamedSpringCloud
+                && (SHARED_IN_SPRING_CLOUD.matcher(namespace).matches()
+                        || WITH_PROFILE.matcher(namespace).matches())) {
+            hasNamedSpringCloud = true;
+            warn.accept(file + " is named as in Spring Cloud Config, but here each file is a namespace of its own, and "
+                    + namespace + " is merged with no other" + RECIPE);
+        }
+        if (ConfigDirectory.isIn(path, namespace)) {
+            add(namespace, file);
+        } else if (namespace.equals("global") || ConfigDirectory.isIn(namespace, String.valueOf(path))) {
+            warn.accept(
+                    file + " is a layer of " + path + ", but --in leaves it out; plan it too, with --in " + namespace);
+        }
+    }
+
+    /** An empty file may have been cut off, so it removes nothing. */
+    private void add(String namespace, Path file) {
+        Path other = seen.put(List.of(namespace, NamespaceFiles.isSchema(file)), file);
+        if (other != null) {
+            throw new UnusableFileException(
+                    Escapes.line(other + " and " + file + " are both for " + namespace + "; keep one"));
+        }
+        byte[] bytes = ConfigFile.bytes(file, FormatLimits.DEFAULTS);
+        boolean isEmpty = NamespaceFiles.isSchema(file)
+                ? read.rules()
+                        .computeIfAbsent(namespace, absent -> SchemaFile.read(file.toString(), bytes))
+                        .isEmpty()
+                : read.values()
+                        .computeIfAbsent(namespace, absent -> values(file, bytes))
+                        .isEmpty();
+        if (isEmpty) {
+            throw new UnusableFileException(Escapes.line(file + " is empty; fill or delete it (a cluster keeps what "
+                    + namespace + " has until confab plan --prune)"));
+        }
+    }
+
+    private Map<String, String> values(Path file, byte[] bytes) {
+        ConfigFormat format = ConfigFormat.of(file);
+        Map<String, String> values = ConfigFile.parse(
+                file.toString(), bytes, format, FormatLimits.DEFAULTS, profiles.toArray(String[]::new));
+        List<String> known = ConfigFile.profiles(file.toString(), bytes, format, FormatLimits.DEFAULTS).stream()
+                .filter(profile -> !profile.equals("default"))
+                .toList();
+        knownProfiles.addAll(known);
+        if (!known.isEmpty() && profiles.isEmpty()) {
+            warn.accept(file + " has documents for " + String.join(", ", known)
+                    + ", and there is no --profile to choose them");
+        }
+        values.forEach((key, value) -> {
+            if (value.startsWith("{cipher}")) {
+                warn.accept(key + " in " + file + " is encrypted for Spring Cloud Config, which Confab does not decrypt"
+                        + RECIPE);
+            }
+        });
+        return values;
+    }
+}
