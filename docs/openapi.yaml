@@ -411,7 +411,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
     get:
       operationId: explainGrants
-      summary: What a principal may do in a namespace. Needs ADMIN there, or READ on everything.
+      summary: What a principal may do in a namespace, also by grants above it. Needs ADMIN there, or READ on everything.
       parameters: [{name: principal, in: query, required: true, schema: {type: string}},
                    {name: namespace, in: query, required: true, schema: {type: string}}]
       responses:

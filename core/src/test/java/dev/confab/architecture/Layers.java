@@ -56,7 +56,7 @@ public final class Layers {
     /** Programs that use Confab, and the internals that they may name: benchmarks measure some, the command line is a client of the API's operations, and seals for them. */
     private static final Map<String, Set<String>> PROGRAMS = Map.of(
             "dev.confab.cli",
-            Set.of("api", "directory", "http", "json", "node", "options", "text", "write"),
+            Set.of("api", "directory", "http", "json", "options", "text", "write"),
             "dev.confab.examples",
             Set.of(),
             "dev.confab.benchmarks",

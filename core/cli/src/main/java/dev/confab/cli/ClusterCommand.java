@@ -3,7 +3,7 @@ package dev.confab.cli;
 import dev.confab.access.InvalidTokenException;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.internal.api.Problem;
-import dev.confab.internal.node.Diagnosis;
+import dev.confab.internal.api.message.NodeMessages;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +49,7 @@ public abstract class ClusterCommand extends ProgramCommand {
                 program()
                         .complain("nobody leads the cluster, so what is read may be old and nothing can be written:"
                                 + (program().settings().discovery().isPresent()
-                                        ? " " + Diagnosis.RECOVER
+                                        ? " " + NodeMessages.RECOVER
                                         : " start the voters that are down"));
             }
             return report.exitCode();

@@ -30,7 +30,7 @@ final class SecureClusterTest {
     @Test
     void shouldBeLetInWithTheClustersCertificateAndSecret() throws Exception {
         // given
-        Path store = selfSigned();
+        Path store = selfSigned(home);
         Path secret = Files.writeString(home.resolve("secret"), "0123456789abcdef0123456789abcdef\n");
         char[] password = PASSWORD.toCharArray();
         ConfabOptions options = ConfabOptions.builder()
@@ -65,7 +65,7 @@ final class SecureClusterTest {
         }
     }
 
-    private Path selfSigned() throws IOException, InterruptedException {
+    static Path selfSigned(Path home) throws IOException, InterruptedException {
         Path store = home.resolve("node.p12");
         Process keytool = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "keytool")

@@ -168,6 +168,10 @@ final class ShopCluster implements BeforeAllCallback, ClassTemplateInvocationCon
         return nodes.environment();
     }
 
+    Map<String, String> urlEnvironment() {
+        return nodes.urlEnvironment();
+    }
+
     List<String> seeds() {
         return nodes.addresses();
     }

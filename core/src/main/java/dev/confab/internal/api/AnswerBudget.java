@@ -6,9 +6,6 @@ import java.util.concurrent.CompletableFuture;
 /** The memory that all answers under way may take together, since the API is a guest in an application's heap. Thread-safe. */
 final class AnswerBudget {
 
-    /** A call may always take so much, so that large answers cannot keep out the read of a key. */
-    static final int FREE_BYTES = 4096;
-
     private final long bytesMax;
     private final IdentityHashMap<byte[], Integer> readers = new IdentityHashMap<>();
     private long usedBytes;
@@ -17,8 +14,9 @@ final class AnswerBudget {
         this.bytesMax = bytesMax;
     }
 
+    /** With what small answers may add, that is a quarter of the heap. */
     static AnswerBudget ofHeap() {
-        return new AnswerBudget(Runtime.getRuntime().maxMemory() / 4);
+        return new AnswerBudget(Runtime.getRuntime().maxMemory() / 5);
     }
 
     /**
@@ -34,12 +32,17 @@ final class AnswerBudget {
                     "answers may take " + bytesMax + " bytes of this node's heap, and this one needs "
                             + (heldBytes + bytes)
                             + " or more; ask for less, read a list with pageBytes=1000000, or ask a node with a larger heap");
-        } else if (usedBytes + bytes > bytesMax && heldBytes + bytes > FREE_BYTES) {
+        } else if (usedBytes + bytes > roomFor(heldBytes + bytes)) {
             throw new Problem(
                     Problem.Type.UNAVAILABLE,
                     "other answers take the " + bytesMax + " bytes that this node has for them; try again in a moment");
         }
         usedBytes += bytes;
+    }
+
+    /** Small answers have a quarter more, so that slow downloads cannot keep them out. */
+    private double roomFor(long answerBytes) {
+        return answerBytes <= bytesMax / 64 ? 1.25 * bytesMax : bytesMax;
     }
 
     synchronized void release(long bytes) {

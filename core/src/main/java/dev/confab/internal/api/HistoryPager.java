@@ -59,7 +59,13 @@ final class HistoryPager {
             count++;
             bytes += size;
         }
-        call.reserve(DECODED_COPIES * Math.max(0, bytes - largestPieceBytes));
+        try {
+            call.reserve(DECODED_COPIES * Math.max(0, bytes - largestPieceBytes));
+        } catch (Problem e) {
+            throw e.type() == Problem.Type.LIMIT_EXCEEDED && count == 1
+                    ? e.withAdvice("Or go on before this large commit: upTo=" + (upTo - 1))
+                    : e;
+        }
         largestPieceBytes = Math.max(largestPieceBytes, bytes);
         scanned += Math.max(1, count);
         return HistoryRange.last(Math.max(1, count)).upTo(upTo);

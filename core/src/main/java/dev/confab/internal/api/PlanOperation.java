@@ -55,7 +55,7 @@ record PlanOperation(Call call) implements ClusterReader {
                     name,
                     new Contents(
                             state.seals().covers(name),
-                            state.namespace(name).toMap(),
+                            call.values(name),
                             state.namespace(SystemNamespaces.schema(name)).toMap()));
         }
     }

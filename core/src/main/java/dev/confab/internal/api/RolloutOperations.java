@@ -72,7 +72,10 @@ final class RolloutOperations {
                 .map(SystemNamespaces::subject)
                 .filter(call::mayRead)
                 .forEach(namespace -> RolloutNotes.aborted(call.state(), namespace)
-                        .forEach((id, digests) -> all.add(new AbortedCandidates(id, namespace, digests))));
+                        .forEach((id, digests) -> {
+                            call.reserveEntries(digests.size());
+                            all.add(new AbortedCandidates(id, namespace, digests));
+                        }));
         return all;
     }
 

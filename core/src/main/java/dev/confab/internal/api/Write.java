@@ -230,7 +230,11 @@ final class Write {
                         .flatMap(key -> call.state().namespace(keys.getKey()).get(key).stream()))
                 .map(VersionedValue::revision)
                 .filter(revision -> revision <= outcome.revision());
-        return Stream.concat(own, earlier)
+        Stream<Long> removals = wholeNamespaces.stream()
+                .map(name -> call.state().namespace(name).revision())
+                .filter(revision -> revision > 0 && revision <= outcome.revision());
+        return Stream.of(own, earlier, removals)
+                .flatMap(some -> some)
                 .distinct()
                 .sorted(Comparator.reverseOrder())
                 .limit(REVISIONS_MAX)

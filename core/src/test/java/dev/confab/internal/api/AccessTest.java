@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.access.Right;
 import dev.confab.internal.api.ApiClient.Answer;
+import dev.confab.testing.TestSealKey;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -55,6 +57,36 @@ final class AccessTest extends SharedCluster {
                 .isEqualTo("WRITE");
         stranger.send("GET head").is("403 denied");
         assertThat(stranger.send("GET caller").json().texts("principals")).containsExactly("user:stranger");
+    }
+
+    @Test
+    void shouldLetATenantsAdministratorGrantAndSealOnlyThere() {
+        ApiClient ops = new ApiClient(served.port, served.issuer.token("ops"));
+        String key = " {'publicKey':'"
+                + Base64.getEncoder()
+                        .encodeToString(TestSealKey.generate().publicKey().toRaw()) + "'}";
+        applied(served.voter.access().grant("user:ops", "acme", Right.ADMIN));
+        applied(served.voter.access().enforce());
+
+        ops.send("PUT grants?principal=user:bob&namespace=acme/a&right=WRITE").is("200");
+        assertThat(ops.send("GET access").json().objects("grants"))
+                .map(grant -> grant.text("namespace"))
+                .containsExactly("acme", "acme/a");
+        ops.send("DELETE grants?principal=user:bob&namespace=acme/a").is("200");
+        ops.send("PUT keys/acme/a/k 1").is("200");
+        assertThat(ops.send("PUT sealing/acme" + key).json().number("plaintext"))
+                .isOne();
+        assertThat(ops.send("POST reseals/acme").json().objects("rewritten")).hasSize(1);
+        for (String other : List.of(
+                "PUT grants?principal=user:ops&namespace=prod&right=READ",
+                "DELETE grants?principal=cert:gateway&namespace=prod",
+                "GET grants?principal=cert:gateway&namespace=prod",
+                "PUT sealing/prod" + key,
+                "POST reseals/secret",
+                "PUT access?mode=OFF")) {
+            ops.send(other).is("403 denied");
+            served.team.send(other).is("403 denied");
+        }
     }
 
     @Test

@@ -4,15 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.ConfigMap;
+import dev.confab.access.Right;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.model.Outcome;
 import dev.confab.model.Token;
 import dev.confab.rollout.RolloutException;
 import dev.confab.rollout.Step;
+import dev.confab.testing.TestSealKey;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -43,7 +47,8 @@ final class OperationsTest extends SharedCluster {
                     .map(parameter -> parameter.text("in") + " " + parameter.text("name"))
                     .filteredOn(name -> !name.startsWith("header"))
                     .hasSameElementsAs(Stream.concat(inPath, inQuery).toList());
-            assertThat(OpenApi.operation(route).has("requestBody")).isEqualTo(route.kind() == Route.Kind.WITH_BODY);
+            assertThat(OpenApi.operation(route).has("requestBody"))
+                    .isEqualTo(route.kind() == Route.Kind.WITH_BODY || route.kind() == Route.Kind.QUESTION);
         }
         assertThat(OpenApi.FILE
                         .object("components")
@@ -60,15 +65,31 @@ final class OperationsTest extends SharedCluster {
     @Test
     void shouldAnswerEveryRouteAsDescribed() {
         List<Route> unused = new ArrayList<>(Routes.ALL);
-        for (String example : ServedCluster.examples("prod/all")) {
-            String path = admin.send(served.withId(example))
+        BiConsumer<ApiClient, String> use = (client, example) -> {
+            String path = client.send(served.withId(example))
                     .is("200")
                     .response()
                     .uri()
                     .getRawPath();
             unused.removeIf(route ->
                     example.startsWith(route.method()) && Routes.at(path).contains(route));
-        }
+        };
+        ServedCluster.examples("prod/all").forEach(example -> use.accept(admin, example));
+        applied(served.voter.access().grant("user:root", "*", Right.ADMIN));
+        applied(served.voter.access().enforce());
+        """
+                PUT grants?principal=user:ann&namespace=tenant&right=READ
+                DELETE grants?principal=user:ann&namespace=tenant
+                PUT sealing/tenant {'publicKey':'KEY'}
+                POST reseals/tenant
+                PUT access?mode=OFF
+                """.replace(
+                        "KEY",
+                        Base64.getEncoder()
+                                .encodeToString(
+                                        TestSealKey.generate().publicKey().toRaw()))
+                .lines()
+                .forEach(example -> use.accept(new ApiClient(served.port, served.issuer.token("root")), example));
 
         assertThat(unused).isEmpty();
         admin.send("GET nothing").is("404 not-found");

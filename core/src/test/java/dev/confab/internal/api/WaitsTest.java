@@ -122,8 +122,8 @@ final class WaitsTest extends SharedCluster {
         Http http = new Http(listener.port());
         try (Socket one = http.open();
                 Socket two = http.open()) {
-            String request =
-                    "GET /v1/keys/prod/never/a?wait=5m HTTP/1.1\r\nAuthorization: Bearer " + ADMIN + "\r\n\r\n";
+            String request = "GET /v1/keys/prod/never/a?wait=5m HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer " + ADMIN
+                    + "\r\n\r\n";
             Http.write(one, request);
             Http.write(two, request);
             await().atMost(PATIENCE)

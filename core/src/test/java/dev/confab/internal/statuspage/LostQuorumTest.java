@@ -55,10 +55,11 @@ final class LostQuorumTest {
 
             // then
             await().atMost(PATIENCE)
-                    .untilAsserted(
-                            () -> assertThat(page.get("/"))
-                                    .contains(
-                                            "Voters orders-2, orders-3 do not answer. Nobody leads, so nothing can be changed"));
+                    .untilAsserted(() -> assertThat(page.get("/"))
+                            .contains(
+                                    "Voter orders-2 does not answer",
+                                    "Voter orders-3 does not answer",
+                                    "Nobody leads, so nothing can be changed"));
             assertThat(page.get("/live")).startsWith("HTTP/1.1 200");
             assertThat(page.get("/ready")).startsWith("HTTP/1.1 200");
         }

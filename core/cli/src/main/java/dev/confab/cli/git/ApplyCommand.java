@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -101,45 +102,49 @@ public final class ApplyCommand extends WriteCommand {
     private Report apply(ClusterClient cluster, List<String> changed) {
         ApiRequest patch = writeOptions.addTo(PlanFile.patch(plan));
         cluster.sync();
-        requireSafeguards(cluster, changed);
+        Safeguards safeguards = new Safeguards(plan, cluster.rolloutsWithDigests());
+        requireCurrent(cluster, safeguards, changed);
         if (steps != null || !plan.aborts().isEmpty() || !plan.leftToRollouts().isEmpty()) {
             requireAccepted(cluster.dryRun(patch));
         }
         plan.aborts().forEach(id -> abort(cluster, id));
+        List<String> abortedValues = safeguards.abortedValues();
+        if (steps == null && !isForced && !abortedValues.isEmpty()) {
+            throw new RefusedException(Stream.concat(
+                            abortedValues.stream(),
+                            Stream.of(
+                                    "no value was written; take these out of the files, roll them out with --steps, or give them to everybody with --force"))
+                    .toList());
+        }
         Report report = steps == null || changed.isEmpty()
                 ? report(
                         cluster,
                         new Written(
-                                plan.namespaces().keySet(),
-                                cluster.send(patch.withIfKnown("setByAll", wait.isGiven()), WriteView.class)))
+                                changed.isEmpty() ? plan.namespaces().keySet() : changed,
+                                cluster.send(
+                                        patch.withIfKnown("setByAll", wait.isGiven() && changed.isEmpty()),
+                                        WriteView.class)))
                 : startRollout(cluster, rollout(steps));
         return report.with("", Json.object("aborts", plan.aborts().isEmpty() ? null : plan.aborts()));
     }
 
     /** The cluster is asked again, since a rollout may have been aborted or a prefix sealed after the plan. */
-    private void requireSafeguards(ClusterClient cluster, List<String> changed) {
+    private void requireCurrent(ClusterClient cluster, Safeguards safeguards, List<String> changed) {
         SealedTexts sealed = new SealedTexts(cluster);
-        Safeguards safeguards = new Safeguards(plan, cluster.rolloutsWithDigests());
         List<String> refusals = new ArrayList<>();
         changed.forEach(
                 namespace -> sealed.plaintext(namespace, plan.values(namespace)).ifPresent(refusals::add));
         safeguards
                 .conflict(cluster.pending())
                 .ifPresent(text -> refusals.add("conflict: " + text + "; nothing was written, plan again"));
-        if (refusals.isEmpty() && steps == null && !isForced) {
-            safeguards
-                    .abortedValues()
-                    .forEach(
-                            text -> refusals.add(
-                                    text
-                                            + "; nothing was written. Take them out of the files, roll them out with --steps, or give them to everybody with --force"));
-        }
+
         if (!refusals.isEmpty()) {
             plan.aborts()
                     .forEach(id -> refusals.add(
                             "rollout " + id + " was not stopped either; to do that now: confab rollout abort " + id));
             throw new RefusedException(refusals);
         }
+        safeguards.laterRollouts().forEach(program()::warn);
         safeguards.abortsWithoutDigests().forEach(program()::warn);
     }
 

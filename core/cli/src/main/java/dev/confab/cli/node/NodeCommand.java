@@ -86,8 +86,7 @@ public final class NodeCommand extends ProgramCommand {
     @SuppressWarnings("try") // the termination only has to be open
     public Integer call() {
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "info"); // before the first logger
-        NodeSettings settings =
-                new NodeSettings(program().settings().with(said()).with(httpApi.said()), labels);
+        NodeSettings settings = settings();
         settings.ignored().forEach(key -> program().warn("confab node does not use " + key));
         // The JVM would end with 143, which supervisors take for a failure.
         try (Termination termination =
@@ -98,6 +97,10 @@ public final class NodeCommand extends ProgramCommand {
             return ExitCode.DONE; // asked to stop, and closed
         }
         return ExitCode.REFUSED;
+    }
+
+    public NodeSettings settings() {
+        return new NodeSettings(program().settings().with(said()).with(httpApi.said()), labels);
     }
 
     private Map<String, Object> said() {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The options of {@code confab node}, by the names that a Spring Boot application has for them. Used once. */
-final class NodeSettings {
+public final class NodeSettings {
 
     /** Where a node without others listens by default. */
     static final String ALONE = "127.0.0.1:7600";
@@ -42,12 +42,12 @@ final class NodeSettings {
     }
 
     /** Throws an {@link IllegalArgumentException} if they do not fit together. */
-    ConfabOptions options() {
+    public ConfabOptions options() {
         return options.build();
     }
 
     /** The properties and variables that have no effect. */
-    List<String> ignored() {
+    public List<String> ignored() {
         return source.unread();
     }
 

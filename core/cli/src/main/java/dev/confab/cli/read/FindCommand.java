@@ -2,6 +2,7 @@ package dev.confab.cli.read;
 
 import dev.confab.cli.ClusterCommand;
 import dev.confab.cli.ExitCode;
+import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.cli.Secrets;
 import dev.confab.cli.Table;
@@ -74,7 +75,7 @@ public final class FindCommand extends ClusterCommand {
                 .withBody(body);
         for (Optional<String> after = Optional.of(""); after.isPresent(); ) {
             Optional<SearchPage> page = program().keyFiles().keys().isEmpty()
-                    ? cluster.sendIfKnown(request.with("after", after.get()), SearchPage.class)
+                    ? askNode(cluster, request.with("after", after.get()))
                     : Optional.empty();
             if (page.isEmpty()) {
                 return List.of(searchHere(cluster, new KeySearch(body)));
@@ -94,5 +95,13 @@ public final class FindCommand extends ClusterCommand {
             search.add(namespace, contents.isSealed(), values);
         });
         return search.result(Optional.empty());
+    }
+
+    private static Optional<SearchPage> askNode(ClusterClient cluster, ApiRequest request) {
+        try {
+            return cluster.sendIfKnown(request, SearchPage.class);
+        } catch (RefusedException e) {
+            return Optional.empty(); // a proxy may allow only GET
+        }
     }
 }

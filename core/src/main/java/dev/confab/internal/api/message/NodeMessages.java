@@ -1,6 +1,7 @@
 package dev.confab.internal.api.message;
 
 import dev.confab.internal.json.Json;
+import dev.confab.internal.node.Diagnosis;
 import dev.confab.rollout.PendingRestarts;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,9 @@ import java.util.Optional;
 
 /** The nodes and their problems. */
 public interface NodeMessages {
+
+    /** What to do if pods have no leader. */
+    String RECOVER = Diagnosis.RECOVER;
 
     record HeadView(
             String cluster,

@@ -144,9 +144,9 @@ public final class Planner {
         List<Candidate> unwanted = candidates.stream()
                 .filter(each -> !wanted(each.namespace(), each.key()).equals(each.value()))
                 .toList();
-        if (!unwanted.isEmpty()
-                && rollout.fromPlan()
-                && rollout.namespaces().stream().allMatch(this::isInCharge)) {
+        if (rollout.fromPlan()
+                && rollout.namespaces().stream().allMatch(files::covers)
+                && unwanted.stream().map(Candidate::namespace).anyMatch(this::isInCharge)) {
             aborts.add(rollout.id());
         } else if (unwanted.stream()
                 .noneMatch(each -> newValues(each.namespace()).containsKey(each.key()))) { // else the write aborts it

@@ -40,7 +40,7 @@ public record Safeguards(SavedPlan plan, RolloutList now) {
             Candidate.of(open)
                     .filter(this::isWritten)
                     .forEach(each -> keys.computeIfAbsent(
-                                    "rollout " + open.id() + " is still open and would end unfinished",
+                                    "rollout " + open.id() + " ends unfinished with this plan",
                                     any -> new ArrayList<>())
                             .add(each.name()));
         }
@@ -61,6 +61,18 @@ public record Safeguards(SavedPlan plan, RolloutList now) {
                         && !Collections.disjoint(each.namespaces(), changed))
                 .map(each -> "rollout " + each.id() + " in " + String.join(", ", each.namespaces())
                         + " was aborted; check that the files no longer have its values")
+                .toList();
+    }
+
+    /** A sentence for each open rollout in the plan's namespaces that the plan could not name. */
+    public List<String> laterRollouts() {
+        return now.rollouts().stream()
+                .filter(each -> each.phase().isOpen()
+                        && !plan.rollouts().contains(each.id())
+                        && !Collections.disjoint(
+                                each.namespaces(), plan.namespaces().keySet()))
+                .map(each -> "rollout " + each.id()
+                        + " was started after the plan, and goes on; see confab rollout show " + each.id())
                 .toList();
     }
 
