@@ -17,7 +17,7 @@ paths:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
     get:
       operationId: getCaller
-      summary: Who the token is, and its grants. Needs no right.
+      summary: Who the token is, and its grants. Needs no right, and takes a JWT also before grants are enforced.
       responses:
         '200':
           description: OK
@@ -422,6 +422,7 @@ paths:
       summary: Gives a right in a namespace and all below it. Needs ADMIN there.
       parameters: [{name: principal, in: query, required: true, schema: {type: string}},
                    {name: namespace, in: query, required: true, schema: {type: string}},
+                   {name: exact, in: query, schema: {type: boolean}, description: READ on this namespace alone.},
                    {name: right, in: query, required: true, schema: {$ref: '#/components/schemas/Right'}},
                    {$ref: '#/components/parameters/because'},
                    {$ref: '#/components/parameters/as'}]
@@ -465,6 +466,63 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PlanFiles'}}}}
       responses:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Plan'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/grants/advice:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: adviseOnGrant
+      summary: Whether a grant could never match, or is the last ADMIN.
+      parameters: [{name: principal, in: query, required: true, schema: {type: string}},
+                   {name: namespace, in: query, required: true, schema: {type: string}}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/GrantAdvice'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/quotas:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: listQuotas
+      summary: The quotas on the caller's namespaces, with their use.
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Quotas'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/quotas/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    patch:
+      operationId: setQuota
+      summary: Changes bounds of a quota; a new one begins as the standard. Needs ADMIN above it.
+      parameters: [{$ref: '#/components/parameters/namespaceName'},
+                   {$ref: '#/components/parameters/because'},
+                   {$ref: '#/components/parameters/as'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/QuotaChange'}}}}
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: removeQuota
+      summary: Removes a quota. Needs ADMIN above it.
+      parameters: [{$ref: '#/components/parameters/namespaceName'},
+                   {$ref: '#/components/parameters/because'},
+                   {$ref: '#/components/parameters/as'}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/limits:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    get:
+      operationId: listLimits
+      summary: The cluster's limits; their use needs READ on everything.
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Limits'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: setLimit
+      summary: Changes a limit. Needs ADMIN on everything.
+      parameters: [{name: limit, in: query, required: true, schema: {type: string}},
+                   {name: max, in: query, required: true, schema: {type: integer, format: int64}},
+                   {$ref: '#/components/parameters/because'},
+                   {$ref: '#/components/parameters/as'}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}}
         default: {$ref: '#/components/responses/Problem'}
 
 components:
@@ -672,6 +730,7 @@ components:
       revision: {$ref: '#/components/schemas/Revision'}, time: {$ref: '#/components/schemas/Time'}, author: {type: string}, reason: {type: string}}}
 
     Caller: {type: object, additionalProperties: false, required: [principals, grants], properties: {
+      exactReads: {type: array, items: {$ref: '#/components/schemas/ExactRead'}},
       principals: {$ref: '#/components/schemas/Texts', description: 'Who it is, and then its groups.'},
       grants: {type: array, items: {$ref: '#/components/schemas/Grant'}}}}
     Head: {type: object, additionalProperties: false, required: [cluster, node, position, revision, valueBytesMax], properties: {
@@ -782,6 +841,7 @@ components:
       namespace: {type: string},
       right: {$ref: '#/components/schemas/Right'}}}
     Access: {type: object, additionalProperties: false, required: [mode, grants], properties: {
+      exactReads: {type: array, items: {$ref: '#/components/schemas/ExactRead'}},
       mode: {$ref: '#/components/schemas/AccessMode'},
       grants: {type: array, items: {$ref: '#/components/schemas/Grant'}}}}
     Permission: {type: object, additionalProperties: false, required: [principal, namespace, mode, voter, grants, groupGrants], properties: {
@@ -869,3 +929,25 @@ components:
       rollout: {type: string},
       namespace: {type: string},
       digests: {$ref: '#/components/schemas/Texts'}}}
+    GrantAdvice: {type: object, additionalProperties: false, properties: {
+      mismatch: {type: string},
+      lastAdministrator: {type: string}}}
+    ExactRead: {type: object, additionalProperties: false, required: [principal, namespace], properties: {
+      principal: {type: string},
+      namespace: {type: string}}}
+    Quotas: {type: object, additionalProperties: false, required: [quotas, warnings], properties: {
+      quotas: {type: array, items: {$ref: '#/components/schemas/Quota'}},
+      warnings: {$ref: '#/components/schemas/Texts'}}}
+    Quota: {type: object, additionalProperties: false, required: [prefix, max, used], properties: {
+      prefix: {type: string},
+      max: {type: object, additionalProperties: {type: integer, format: int64}},
+      used: {type: object, additionalProperties: {type: integer, format: int64}}}}
+    QuotaChange: {type: object, additionalProperties: false, properties: {
+      max: {type: object, additionalProperties: {type: integer, format: int64}, description: 'By namespaces, bytes, pending, rollouts, labels, grants and daily-bytes.'}}}
+    Limits: {type: object, additionalProperties: false, required: [limits], properties: {
+      limits: {type: array, items: {$ref: '#/components/schemas/Limit'}}}}
+    Limit: {type: object, additionalProperties: false, required: [limit, max, changeable], properties: {
+      limit: {type: string},
+      max: {type: integer, format: int64},
+      used: {type: integer, format: int64},
+      changeable: {type: boolean}}}

@@ -2,16 +2,22 @@ package dev.confab;
 
 import dev.confab.access.AccessMode;
 import dev.confab.access.Denial;
+import dev.confab.access.ExactRead;
 import dev.confab.access.Grant;
 import dev.confab.access.Permission;
+import dev.confab.access.Quota;
 import dev.confab.access.Revocation;
 import dev.confab.access.Right;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.permissions.Permissions;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.state.access.Ongoing;
+import dev.confab.internal.state.quota.Census;
+import dev.confab.internal.state.quota.Quotas;
 import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.text.Log;
 import dev.confab.internal.write.Requester;
 import dev.confab.model.Outcome;
 import java.util.List;
@@ -27,6 +33,8 @@ import java.util.concurrent.CompletableFuture;
  * upgraded cluster has the rules for grants. Immutable.
  */
 public final class Access {
+
+    private static final Log log = Log.of(Access.class);
 
     private final WriteContext context;
     private final Node node;
@@ -52,7 +60,63 @@ public final class Access {
     public CompletableFuture<Outcome> grant(String principal, String namespace, Right right) {
         Command grant = Grants.grant(
                 new Grant(Permissions.normalized(principal), namespace, Objects.requireNonNull(right, "right")));
+        if (right != Right.ADMIN) {
+            permissions.lastAdministrator(principal, namespace).ifPresent(Access::warn);
+        }
+        warnOfMismatch(principal);
         return context.answer(by -> write(by, grant));
+    }
+
+    /** Lets the principal read that namespace, but none below it: see {@link ExactRead}. {@link #revoke} takes it back. Needs the rules of 0.4.0. */
+    public CompletableFuture<Outcome> grantExactRead(String principal, String namespace) {
+        Command grant = Grants.grant(new ExactRead(Permissions.normalized(principal), namespace));
+        warnOfMismatch(principal);
+        return context.answer(by -> writeForTenants(by, grant));
+    }
+
+    /** All exact reads as this node has them. Neither {@link #grants} nor {@link #explain} has them. */
+    public List<ExactRead> exactReads() {
+        return permissions.grants().exactReads();
+    }
+
+    /**
+     * Bounds what lies at and below that prefix, for every writer and in every mode. It needs {@link Right#ADMIN} above the prefix, and the rules of 0.4.0.
+     * A write beyond it fails with a {@link dev.confab.model.LimitExceededException}. Logs a warning if the quotas together promise more than the cluster has.
+     */
+    public CompletableFuture<Outcome> quota(String prefix, Quota quota) {
+        Command set = Quotas.set(prefix, Objects.requireNonNull(quota, "quota"));
+        return node.calls().answer(() -> context.request(by -> writeForTenants(by, set)), outcome -> {
+            permissions.overbooked().forEach(Access::warn);
+            return outcome;
+        });
+    }
+
+    /** Takes back {@link #quota}. */
+    public CompletableFuture<Outcome> removeQuota(String prefix) {
+        Command remove = Quotas.set(prefix, null);
+        return context.answer(by -> writeForTenants(by, remove));
+    }
+
+    /** All quotas with their use as this node has them, sorted by prefix. */
+    public List<QuotaUse> quotas() {
+        State state = node.replica().state();
+        return state.census().quotas().entrySet().stream()
+                .map(each -> new QuotaUse(
+                        each.getKey(), each.getValue(), Census.use(state, each.getKey(), permissions.now())))
+                .toList();
+    }
+
+    private CompletableFuture<Outcome> writeForTenants(Requester by, Command command) {
+        return permissions.requireTenantRules(context.deadline(), () -> node.write(by, command, context.deadline()));
+    }
+
+    private void warnOfMismatch(String principal) {
+        var unused =
+                permissions.mismatch(principal, context.deadline()).thenAccept(found -> found.ifPresent(Access::warn));
+    }
+
+    private static void warn(String text) {
+        log.warn("{}", text);
     }
 
     /**
@@ -64,6 +128,7 @@ public final class Access {
     public CompletableFuture<Revocation> revoke(String principal, String namespace) {
         String normalized = Permissions.normalized(principal);
         Command revoke = Grants.revoke(normalized, namespace);
+        permissions.lastAdministrator(normalized, namespace).ifPresent(Access::warn);
         return node.calls()
                 .answer(
                         () -> context.request(by -> write(by, revoke)),

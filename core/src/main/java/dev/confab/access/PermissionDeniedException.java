@@ -40,6 +40,12 @@ public final class PermissionDeniedException extends RuntimeException {
         }
         String missing = who + " needs " + right + " on "
                 + (namespace.equals(Grant.EVERYTHING) ? "everything" : namespace) + "; ";
+        if (principal.startsWith("token:")) {
+            return missing + "the rights of a token file are options of the node that serves the API";
+        } else if (right == Right.READ && !principal.isEmpty() && !namespace.equals(Grant.EVERYTHING)) {
+            return missing + "an administrator can give it with access().grantExactRead(\"" + principal + "\", \""
+                    + namespace + "\"); a plain grant also covers all below it";
+        }
         return principal.isEmpty()
                 ? missing + "permissions need TLS, with the voters' certificates named"
                 : missing + "an administrator can give it with access().grant(\"" + principal + "\", \"" + namespace

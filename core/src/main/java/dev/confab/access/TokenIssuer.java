@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An identity provider whose tokens the voters accept. A token stands for the principals {@code user:<subject>} and {@code group:<name>},
- * unless the issuer is {@linkplain #named named}. It must be signed with RS256 or ES256 and have an issuer, an audience, a subject and an
+ * unless the issuer is {@linkplain #named named}. It must be signed with RS256, PS256 or ES256 and have an issuer, an audience, a subject and an
  * expiry. Immutable.
  *
  * <pre>{@code
@@ -31,6 +31,7 @@ public final class TokenIssuer {
     private final String groupsClaim;
     private final @Nullable String name;
     private final @Nullable Path authorities;
+    private final @Nullable String nameClaim;
 
     private TokenIssuer(
             String issuer,
@@ -38,12 +39,14 @@ public final class TokenIssuer {
             URI keys,
             String groupsClaim,
             @Nullable String name,
-            @Nullable Path authorities) {
+            @Nullable Path authorities,
+            @Nullable String nameClaim) {
         this.issuer = requireText("issuer", issuer);
         this.audience = requireText("audience", audience);
         this.keys = keys;
         this.groupsClaim = requireText("groupsClaim", groupsClaim);
         this.name = name;
+        this.nameClaim = nameClaim;
         this.authorities = authorities;
     }
 
@@ -62,6 +65,15 @@ public final class TokenIssuer {
         }
     }
 
+    /** As {@link #of(String, String, String)}, with the keys that the issuer's discovery document names (OpenID Connect Discovery 1.0, section 4). */
+    public static TokenIssuer of(String issuer, String audience) {
+        if (!issuer.startsWith("https://")) {
+            throw new IllegalArgumentException("an issuer without keys must be an https:// address, was "
+                    + Escapes.json(issuer) + "; give its keys too");
+        }
+        return of(issuer, audience, issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration");
+    }
+
     private static TokenIssuer ofAddress(String issuer, String audience, URI keys) {
         if (keys.getRawAuthority() != null && keys.getRawAuthority().contains("@")) {
             throw new IllegalArgumentException(KEYS_EXPECTED + ", but has a user or password; leave them out");
@@ -69,12 +81,12 @@ public final class TokenIssuer {
         if (!"https".equalsIgnoreCase(keys.getScheme()) || keys.getRawAuthority() == null) {
             throw new IllegalArgumentException(KEYS_EXPECTED + ", was " + Escapes.json(keys.toString()));
         }
-        return new TokenIssuer(issuer, audience, keys, "groups", null, null);
+        return new TokenIssuer(issuer, audience, keys, "groups", null, null, null);
     }
 
     /** As {@link #of(String, String, String)}, with the key set in a file. It is checked at the start and may be replaced without a restart. */
     public static TokenIssuer of(String issuer, String audience, Path keys) {
-        return new TokenIssuer(issuer, audience, keys.toUri(), "groups", null, null);
+        return new TokenIssuer(issuer, audience, keys.toUri(), "groups", null, null, null);
     }
 
     /**
@@ -82,7 +94,17 @@ public final class TokenIssuer {
      * in {@code realm_access.roles}. Default: {@code groups}.
      */
     public TokenIssuer groupsClaim(String claim) {
-        return new TokenIssuer(issuer, audience, keys, claim, name, authorities);
+        return new TokenIssuer(issuer, audience, keys, claim, name, authorities, nameClaim);
+    }
+
+    /** Returns a copy whose users the history shows with this claim beside their subject, such as {@code email}. Grants stay with the subject. Needs the rules of 0.4.0. */
+    public TokenIssuer nameClaim(String claim) {
+        return new TokenIssuer(issuer, audience, keys, groupsClaim, name, authorities, requireText("nameClaim", claim));
+    }
+
+    /** Returns the claim given to {@link #nameClaim(String)}. */
+    public Optional<String> nameClaim() {
+        return Optional.ofNullable(nameClaim);
     }
 
     /** Returns the name of the claim with the groups. */
@@ -101,7 +123,7 @@ public final class TokenIssuer {
             throw new IllegalArgumentException(
                     "the name of an issuer must be 1 to 32 characters of a-z 0-9 -, was " + Escapes.json(name));
         }
-        return new TokenIssuer(issuer, audience, keys, groupsClaim, name, authorities);
+        return new TokenIssuer(issuer, audience, keys, groupsClaim, name, authorities, nameClaim);
     }
 
     /** Returns a copy that trusts the certificate authorities in this PEM file, instead of the JVM's, when it fetches the keys. */
@@ -111,7 +133,8 @@ public final class TokenIssuer {
                     "certificate authorities are for keys at an https:// address, but the keys are in "
                             + Path.of(keys));
         }
-        return new TokenIssuer(issuer, audience, keys, groupsClaim, name, Objects.requireNonNull(pem, "pem"));
+        return new TokenIssuer(
+                issuer, audience, keys, groupsClaim, name, Objects.requireNonNull(pem, "pem"), nameClaim);
     }
 
     /** Returns the claim {@code iss} of its tokens. */
@@ -124,7 +147,7 @@ public final class TokenIssuer {
         return audience;
     }
 
-    /** Returns the address of the key set, or the URI of its file. */
+    /** Returns the address of the key set or of the discovery document, or the URI of its file. */
     public URI keys() {
         return keys;
     }

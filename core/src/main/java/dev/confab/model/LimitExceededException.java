@@ -1,5 +1,6 @@
 package dev.confab.model;
 
+import dev.confab.internal.text.ReleasedText;
 import java.util.Locale;
 
 /** A command that a named limit forbids; nothing was written. */
@@ -17,7 +18,17 @@ public final class LimitExceededException extends RuntimeException {
 
     /** @param advice what to do about it */
     public LimitExceededException(Limit limit, long max, long actual, String subject, String advice) {
-        super(String.format(Locale.ROOT, "%s allows at most %d, %s has %d; %s", limit, max, subject, actual, advice));
+        super(
+                ReleasedText.QUOTA.begins(subject)
+                        ? subject + " allows " + max + ", and this write would make it " + actual + "; " + advice
+                        : String.format(
+                                Locale.ROOT,
+                                "%s allows at most %d, %s has %d; %s",
+                                limit,
+                                max,
+                                subject,
+                                actual,
+                                advice));
         this.limit = limit;
         this.max = max;
         this.actual = actual;

@@ -101,6 +101,7 @@ public final class Layers {
             "dev.confab.internal.state",
             "dev.confab.internal.state.access",
             "dev.confab.internal.state.codec",
+            "dev.confab.internal.state.quota",
             "dev.confab.internal.state.rollout",
             "dev.confab.internal.state.seal",
             "dev.confab.internal.validation");

@@ -59,7 +59,21 @@ public final class TestIssuer {
     /** Returns a token; one with a lifetime of minus a minute or less has expired, whatever the clock skew. */
     public String token(String subject, List<String> groups, Duration lifetime) {
         long expiry = Instant.now().plus(lifetime).getEpochSecond();
-        return sign(key, Map.of("iss", issuer, "aud", AUDIENCE, "sub", subject, "groups", groups, "exp", expiry));
+        return sign(
+                key,
+                Map.of(
+                        "email",
+                        subject + "@acme.example",
+                        "iss",
+                        issuer,
+                        "aud",
+                        AUDIENCE,
+                        "sub",
+                        subject,
+                        "groups",
+                        groups,
+                        "exp",
+                        expiry));
     }
 
     /** Returns a new private key for ES256. */
@@ -71,7 +85,7 @@ public final class TestIssuer {
         }
     }
 
-    /** Returns a token with any claims, signed with RS256 or ES256. */
+    /** Returns a token with any claims, signed with RS256, PS256 or ES256. */
     public static String sign(JWK key, Map<String, Object> claims) {
         JWSAlgorithm algorithm = key instanceof RSAKey ? JWSAlgorithm.RS256 : JWSAlgorithm.ES256;
         return sign(key, new JWSHeader.Builder(algorithm).keyID(key.getKeyID()).build(), new Payload(claims));

@@ -1,6 +1,9 @@
 package dev.confab.cli;
 
 import dev.confab.cli.access.AccessCommand;
+import dev.confab.cli.access.LimitsCommand;
+import dev.confab.cli.access.QuotaCommand;
+import dev.confab.cli.access.TenantCommand;
 import dev.confab.cli.git.ApplyCommand;
 import dev.confab.cli.git.ExportCommand;
 import dev.confab.cli.git.PlanCommand;
@@ -67,6 +70,9 @@ final class CommandTree {
         commands.put("watch", WatchCommand::new);
         commands.put("status", StatusCommand::new);
         commands.put("access", AccessCommand::new);
+        commands.put("tenant", TenantCommand::new);
+        commands.put("quota", QuotaCommand::new);
+        commands.put("limits", LimitsCommand::new);
         commands.put("seal", SealCommand::new);
         commands.put("sealing", SealingCommand::new);
         commands.put("node", NodeCommand::new);

@@ -123,10 +123,7 @@ public final class ConfabCommand {
     public <T> T use(Optional<String> url, boolean isWriting, boolean isDecrypting, Function<ClusterClient, T> task) {
         KeyFiles keys = isDecrypting ? keyFiles() : new KeyFiles(Map.of());
         if (url.isPresent()) {
-            if (ModuleLayer.boot().findModule("java.net.http").isEmpty()) {
-                throw new RefusedException("--url needs the module java.net.http; add it to this Java runtime");
-            }
-            ClusterClient cluster = new ClusterClient(new HttpEndpoint(url.get(), settings(), timeout()), this);
+            ClusterClient cluster = client(url.get());
             catchUp(cluster);
             keys.fit(cluster);
             return task.apply(cluster);
@@ -135,6 +132,14 @@ public final class ConfabCommand {
         // A node takes its keys at the start, so another one first finds their prefixes.
         List<KeyFiles.Fit> fits = keys.keys().isEmpty() ? List.of() : join(connection(), Optional.empty(), keys::fit);
         return join(Connection.of(settings(), timeout(), fits), credential, task);
+    }
+
+    /** Returns a client of that URL; it has sent nothing yet. */
+    public ClusterClient client(String url) {
+        if (ModuleLayer.boot().findModule("java.net.http").isEmpty()) {
+            throw new RefusedException("--url needs the module java.net.http; add it to this Java runtime");
+        }
+        return new ClusterClient(new HttpEndpoint(url, settings(), timeout()), this);
     }
 
     private <T> T join(Connection connection, Optional<Credential> credential, Function<ClusterClient, T> task) {

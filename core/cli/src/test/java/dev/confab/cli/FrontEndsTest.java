@@ -56,7 +56,7 @@ status-page=127.0.0.1:7701 status-page-beyond-loopback=true write-deadline=8s li
 election-timeout=1s history.enabled=false history.commits=12 history.age=13d history.size=14000000 limits.namespace-keys=15
 """;
     private static final String ISSUER =
-            " tokens.issuer=i tokens.audience=a tokens.keys=https://login.invalid/keys tokens.groups-claim=g tokens.name=n tokens.authority=ca.pem";
+            " tokens.issuer=i tokens.audience=a tokens.keys=https://login.invalid/keys tokens.groups-claim=g tokens.name=n tokens.name-claim=e tokens.authority=ca.pem";
     private static final String PEM = " tls.certificate=" + TestAuthority.certificate("voter") + " tls.key="
             + TestAuthority.key("voter") + " tls.authority=" + TestAuthority.authority();
     private static final String STORES =
@@ -155,6 +155,7 @@ election-timeout=1s history.enabled=false history.commits=12 history.age=13d his
                 .tokens(TokenIssuer.of("i", "a", "https://login.invalid/keys")
                         .groupsClaim("g")
                         .named("n")
+                        .nameClaim("e")
                         .trusting(Path.of("ca.pem")));
     }
 

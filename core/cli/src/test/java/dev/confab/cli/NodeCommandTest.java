@@ -103,7 +103,7 @@ final class NodeCommandTest {
             --seeds=127.0.0.1:1                     | needs --node NAME and --listen
             --tokens-issuer=https://a.invalid --tokens-audience=b --tokens-keys=https://a.invalid/k | --tokens-issuer needs --tls-certificate
             --label=program=x                       | sets the label program itself
-            --tokens-issuer=https://login.invalid   | issuer, audience and keys must be set
+            --tokens-issuer=https://login.invalid   | issuer and audience must be set
             """)
     void shouldNameAnOptionThatIsWrong(String option, String complaint) {
         Ended ended = run(("node --listen=127.0.0.1:0 " + option).split(" ", -1));

@@ -10,9 +10,12 @@ import dev.confab.access.Right;
 import dev.confab.internal.api.message.AccessMessages.AccessView;
 import dev.confab.internal.api.message.AccessMessages.DenialList;
 import dev.confab.internal.api.message.AccessMessages.DenialView;
+import dev.confab.internal.api.message.AccessMessages.GrantAdvice;
 import dev.confab.internal.api.message.AccessMessages.PermissionView;
 import dev.confab.internal.api.message.AccessMessages.RevocationView;
 import dev.confab.internal.api.message.ValueMessages.PendingView;
+import dev.confab.internal.permissions.Permissions;
+import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.access.Grants;
 import dev.confab.model.Outcome;
 import java.util.List;
@@ -30,24 +33,45 @@ final class AccessOperations {
                 grants.mode(),
                 grants.all().stream()
                         .filter(grant -> own.contains(grant.principal()) || mayInspect(call, grant.namespace()))
+                        .toList(),
+                grants.exactReads().stream()
+                        .filter(read -> own.contains(read.principal()) || mayInspect(call, read.namespace()))
                         .toList());
     }
 
     static Record explain(Call call) {
+        return PermissionView.of(call.confab().access().explain(call.query().require("principal"), inspected(call)));
+    }
+
+    static Record advise(Call call) {
+        String namespace = inspected(call);
+        String principal = Permissions.normalized(call.query().require("principal"));
+        Permissions permissions = call.node().permissions();
+        return new GrantAdvice(
+                permissions.mismatch(principal, call.timeout()).join(),
+                permissions.lastAdministrator(principal, namespace));
+    }
+
+    private static String inspected(Call call) {
         String namespace = call.query().require("namespace");
         if (!mayInspect(call, namespace)) {
             throw call.caller().denial(call.state(), Right.ADMIN, namespace).orElseThrow();
         }
-        return PermissionView.of(call.confab().access().explain(call.query().require("principal"), namespace));
+        return namespace;
     }
 
     static Record grant(Call call) {
         String namespace = call.query().require("namespace");
         Right right = call.query().choice("right", Right.class);
-        return Write.byAdministrator(call, namespace)
-                .answer(call.author()
-                        .access()
-                        .grant(call.query().require("principal"), namespace, right)
+        String principal = call.query().require("principal");
+        boolean isExact = call.query().is("exact");
+        if (isExact && right != Right.READ) {
+            throw new IllegalArgumentException("only READ can be exact, was " + right);
+        }
+        Write write = Write.byAdministrator(call, namespace);
+        Access access = call.author().access();
+        return write.answer(
+                (isExact ? access.grantExactRead(principal, namespace) : access.grant(principal, namespace, right))
                         .join());
     }
 
@@ -91,14 +115,17 @@ final class AccessOperations {
                         one.isEnforced(),
                         one.count(),
                         one.last(),
-                        now(access, one)))
+                        now(call, one)))
                 .toList());
     }
 
-    private static DenialView.Now now(Access access, Denial denial) {
+    private static DenialView.Now now(Call call, Denial denial) {
         try {
-            Permission now = access.explain(denial.principal(), denial.namespace());
-            if (now.right().filter(right -> right.includes(denial.right())).isPresent()) {
+            Permission now = call.confab().access().explain(denial.principal(), denial.namespace());
+            if (now.right().filter(right -> right.includes(denial.right())).isPresent()
+                    || (denial.right() == Right.READ
+                            && Grants.of(call.state())
+                                    .mayRead(Caller.ofToken(denial.principal(), List.of()), denial.namespace()))) {
                 return DenialView.Now.GRANTED;
             }
             return now.groupGrants().stream().anyMatch(grant -> grant.right().includes(denial.right()))

@@ -3,10 +3,12 @@ package dev.confab.internal.api;
 import dev.confab.Author;
 import dev.confab.access.AccessMode;
 import dev.confab.access.Grant;
+import dev.confab.access.InvalidTokenException;
 import dev.confab.access.Right;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.access.Grants;
+import dev.confab.internal.write.BearerToken;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,6 +41,14 @@ interface ApiCaller {
         return true;
     }
 
+    /** What proves to the leader who it is. */
+    default BearerToken proof() {
+        return BearerToken.NONE;
+    }
+
+    /** Throws an {@link InvalidTokenException} if it may only ask who it is. */
+    default void requireAccepted(State state) {}
+
     /** Whether its writes may use the node's private keys. */
     default boolean ownsNode() {
         return false;
@@ -54,7 +64,8 @@ interface ApiCaller {
 
     /** Returns the denial unless the grants allow it. */
     static Optional<Problem> byGrants(State state, Caller caller, Right right, String namespace) {
-        return Grants.of(state).allows(caller, namespace, right)
+        Grants grants = Grants.of(state);
+        return (right == Right.READ ? grants.mayRead(caller, namespace) : grants.allows(caller, namespace, right))
                 ? Optional.empty()
                 : Optional.of(Problem.denied(caller.principal(), namespace, right));
     }

@@ -76,6 +76,9 @@ final class Call {
     /** Reads the node's current state, and checks that the caller's token is still good. */
     void refresh() {
         refreshWithoutTokenCheck();
+        if (!query.route().path().equals(Routes.CALLER)) {
+            caller.requireAccepted(state);
+        }
         caller.requireValid(state);
     }
 
@@ -178,6 +181,11 @@ final class Call {
     /** Takes a namespace, or {@link Grant#EVERYTHING}. */
     boolean mayRead(String namespace) {
         return caller.denial(state, Right.READ, namespace).isEmpty();
+    }
+
+    /** Whether it may also read all below it, as an exact read does not allow. */
+    boolean mayReadBelow(String namespace) {
+        return mayRead(namespace + "/");
     }
 
     String requireReadable(String namespace) {

@@ -20,9 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the past as it is stored. */
 final class HistoryOperations {
+
+    private static final Set<String> PERMISSIONS = Set.of("grant", "exact-read", "quota");
 
     private HistoryOperations() {}
 
@@ -85,12 +88,14 @@ final class HistoryOperations {
         return new AuditView(commits, pager.next());
     }
 
-    /** Scheduled changes and rollouts have no namespace in the audit, since they may concern several. */
+    /** Scheduled changes and rollouts have no namespace in the audit, since they may concern several. The grants on a shared layer name all tenants. */
     static boolean mayRead(Call call, AuditChange change) {
-        return call.mayRead(
-                change.namespace().isEmpty() || SystemNamespaces.isReserved(change.namespace())
-                        ? Grant.EVERYTHING
-                        : change.namespace());
+        if (change.namespace().isEmpty() || SystemNamespaces.isReserved(change.namespace())) {
+            return call.mayRead(Grant.EVERYTHING);
+        }
+        return PERMISSIONS.contains(change.what())
+                ? call.mayReadBelow(change.namespace())
+                : call.mayRead(change.namespace());
     }
 
     static Record difference(Call call) {

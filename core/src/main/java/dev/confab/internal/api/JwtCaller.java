@@ -8,6 +8,7 @@ import dev.confab.access.Right;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.token.TokenVerifier;
+import dev.confab.internal.write.BearerToken;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -36,11 +37,20 @@ record JwtCaller(Confab confab, String token, TokenVerifier.Holder holder) imple
     }
 
     @Override
-    public void requireValid(State state) {
+    public BearerToken proof() {
+        return new BearerToken(token);
+    }
+
+    @Override
+    public void requireAccepted(State state) {
         if (!ApiCaller.isEnforced(state)) {
             throw new InvalidTokenException(
                     "JWTs are accepted only while grants are enforced, since anybody may get one from the issuer; see confab access enforce");
         }
+    }
+
+    @Override
+    public void requireValid(State state) {
         if (!holder.isValid().getAsBoolean()) {
             throw new InvalidTokenException("the token has expired; get a new one");
         }

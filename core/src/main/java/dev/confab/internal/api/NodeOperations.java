@@ -2,6 +2,7 @@ package dev.confab.internal.api;
 
 import dev.confab.internal.api.message.AccessMessages.CallerView;
 import dev.confab.internal.api.message.NodeMessages.HeadView;
+import dev.confab.internal.state.access.Grants;
 import dev.confab.model.Limit;
 import java.util.Optional;
 
@@ -11,7 +12,12 @@ final class NodeOperations {
     private NodeOperations() {}
 
     static Record caller(Call call) {
-        return new CallerView(call.caller().principals(), call.caller().grants(call.state()));
+        return new CallerView(
+                call.caller().principals(),
+                call.caller().grants(call.state()),
+                Grants.of(call.state()).exactReads().stream()
+                        .filter(read -> call.caller().principals().contains(read.principal()))
+                        .toList());
     }
 
     static Record head(Call call) {

@@ -2,12 +2,16 @@ package dev.confab.internal.api;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.confab.Confab;
+import dev.confab.access.Grant;
+import dev.confab.access.Right;
 import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.concurrent.InFlight;
 import dev.confab.internal.http.Request;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.http.Workers;
 import dev.confab.internal.node.Node;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.access.MissingRight;
 import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the operation that a request names, for a caller who is known. Reads from memory, reads that block, and writes never queue behind each other. Thread-safe. */
 final class Operations {
@@ -78,16 +83,39 @@ final class Operations {
                             .with("Allow", allowed));
         }
         Call call = new Call(scope, request, new Query(route.get(), request.target()), caller);
-        if (!route.get().path().equals(Routes.CALLER)) {
-            call.requireAnyRight();
-        }
+
         return CompletableFuture.completedFuture(call)
                 .thenCompose(same -> start(route.get(), call))
                 .whenComplete((response, failure) -> call.onAnswered(response))
+                .whenComplete((response, failure) -> reportDenial(call, failure))
                 .thenApply(call::withHeaders);
     }
 
+    /** A denial by the voters is an exception of the library, and they have counted it. */
+    private static void reportDenial(Call call, @Nullable Throwable failure) {
+        if (failure != null
+                && Failures.unwrap(failure) instanceof Problem problem
+                && problem.type() == Problem.Type.DENIED
+                && !call.query().isRead()) {
+            Grant missing = problem.missingGrant()
+                    .orElseGet(() -> new Grant(
+                            call.caller().principals().get(0),
+                            call.query().route().path().contains("{namespace}")
+                                    ? call.query().part("namespace")
+                                    : SystemNamespaces.ALL_NAMESPACES,
+                            Right.WRITE));
+            call.node()
+                    .permissions()
+                    .reportDenial(
+                            call.caller().proof(),
+                            new MissingRight(missing.principal(), missing.namespace(), missing.right()));
+        }
+    }
+
     private CompletableFuture<Response> start(Route route, Call call) {
+        if (!route.path().equals(Routes.CALLER)) {
+            call.requireAnyRight();
+        }
         CompletableFuture<?> ready = call.query()
                 .position("atLeast")
                 .map(call::whenAtLeast)

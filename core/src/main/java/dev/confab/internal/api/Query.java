@@ -56,6 +56,10 @@ final class Query {
         }
     }
 
+    Route route() {
+        return route;
+    }
+
     /** Whether the request changes nothing. */
     boolean isRead() {
         return route.isRead() || is("dryRun");
@@ -104,10 +108,14 @@ final class Query {
     }
 
     <E extends Enum<E>> E choice(String name, Class<E> type) {
+        return choice(name, require(name), type);
+    }
+
+    static <E extends Enum<E>> E choice(String name, String text, Class<E> type) {
         List<E> all = List.of(type.getEnumConstants());
-        String text = require(name);
+
         return all.stream()
-                .filter(each -> each.name().equalsIgnoreCase(text))
+                .filter(each -> each.name().equalsIgnoreCase(text.replace('-', '_')))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         name + " must be one of " + all + ", was " + JsonObject.quoted(text)));

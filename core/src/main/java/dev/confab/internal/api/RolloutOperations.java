@@ -59,7 +59,8 @@ final class RolloutOperations {
         return new RolloutList(
                 statuses.stream()
                         .filter(rollout -> (rollout.phase().isOpen() || !onlyOpen)
-                                && rollout.namespaces().stream().anyMatch(call::mayRead))
+                                && (rollout.namespaces().stream().anyMatch(call::mayReadBelow)
+                                        || rollout.namespaces().stream().allMatch(call::mayRead)))
                         .map(rollout -> view(call, rollout))
                         .toList(),
                 withDigests ? Optional.of(aborted(call)) : Optional.empty());

@@ -74,7 +74,8 @@ final class Write {
         }
         Optional<Problem> missing = call.caller().denial(call.state(), right, namespace);
         if (missing.isPresent()
-                && (!call.mayRead(namespace) || !(isDryRun || call.caller().isKnownToVoters()))) {
+                && (!(isDryRun || call.mayReadBelow(namespace))
+                        || !(isDryRun || call.caller().isKnownToVoters()))) {
             throw missing.get();
         }
         denial = denial.or(() -> missing);

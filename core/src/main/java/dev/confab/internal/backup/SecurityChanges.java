@@ -4,7 +4,6 @@ import dev.confab.internal.replica.ReplicaObserver;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
-import dev.confab.internal.state.access.Grants;
 
 /** Knows the last revision that changed a grant, their mode or a seal, which a restore must not undo. Confined to the node loop. */
 final class SecurityChanges implements ReplicaObserver {
@@ -37,6 +36,6 @@ final class SecurityChanges implements ReplicaObserver {
     }
 
     private static boolean holdsThem(String namespace) {
-        return Grants.isStoredIn(namespace) || SystemNamespaces.isSealRecord(namespace);
+        return SystemNamespaces.isPermissions(namespace) || SystemNamespaces.isSealRecord(namespace);
     }
 }

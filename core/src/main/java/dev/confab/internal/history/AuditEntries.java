@@ -41,7 +41,9 @@ final class AuditEntries {
             Change change = commit.changes().get(i);
             Optional<String> before =
                     Optional.ofNullable(commitRecord.replaced().get(i)).map(VersionedValue::value);
-            changes.add(change(change.namespace(), change.key(), before, change.value()));
+            if (!SystemNamespaces.isQuotaUse(change.namespace())) {
+                changes.add(change(change.namespace(), change.key(), before, change.value()));
+            }
         }
         return of(commit.revision(), commit.time(), commit.cause(), null, changes);
     }

@@ -57,7 +57,8 @@ final class CompactionPolicy {
         return isPast ? index.revisionAt(now - bounds.ageMax().toMillis() - 1) : 0;
     }
 
-    private long byBytes(HistoryIndex index) {
+    /** The last revision that the bound on bytes drops; 0 for none. */
+    long byBytes(HistoryIndex index) {
         if (index.weight() <= past.bytesMax()) {
             return 0;
         }

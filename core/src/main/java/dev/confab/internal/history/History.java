@@ -59,6 +59,7 @@ public final class History implements ReplicaObserver, AutoCloseable {
 
     private static final Log log = Log.of(History.class);
     private static final Duration DELAY = Duration.ofMillis(50);
+    private static final Duration CUT_REPORTED_FOR = Duration.ofHours(1);
 
     /** Until it reads its files, if nobody asks before: an application that starts has better use for the processors. */
     static final Duration START_DELAY = Duration.ofMillis(1_500);
@@ -79,6 +80,9 @@ public final class History implements ReplicaObserver, AutoCloseable {
 
     /** Begins what is still to be asked of peers, see {@link #fillFrom}. Blocks on the disk. */
     private volatile @Nullable Backfills backfill;
+
+    private volatile Instant cutReportedUntil = Instant.MIN;
+    private volatile String cutReport = "";
 
     private record Backfills(Backfill commits, LabelBackfill labels) {
         CompletableFuture<Void> begin() {
@@ -254,11 +258,37 @@ public final class History implements ReplicaObserver, AutoCloseable {
     private void takeIn() {
         isScheduled.set(false);
         historyStore.copyLabelled();
+        noteEarlyCut();
         overdue = historyStore.look(historyState -> compactionPolicy.in(historyState));
         Backfills filling = backfill;
         if (filling != null) {
             var unused = filling.begin();
         }
+    }
+
+    private void noteEarlyCut() {
+        Optional<EarlyCut> found =
+                historyStore.look(state -> state.latest().time().isBefore(cutReportedUntil)
+                        ? Optional.empty()
+                        : EarlyCut.of(state.index(), compactionPolicy.byBytes(state.index())));
+        found.ifPresent(cut -> {
+            cutReport = cut.describe(authorOf(cut.largest()));
+            cutReportedUntil = cut.time().plus(CUT_REPORTED_FOR);
+            log.warn("[{}] {}", node, cutReport);
+        });
+    }
+
+    private String authorOf(CommitStamp commit) {
+        try {
+            return reads.scan(commit, change -> {}).map(AuditEntry::author).orElse("?");
+        } catch (UncheckedIOException e) {
+            return "?"; // whoever reads the history learns why
+        }
+    }
+
+    /** Says for an hour that the bound on bytes has dropped commits of the last week. Does not block. */
+    public Optional<String> problem(Instant now) {
+        return now.isBefore(cutReportedUntil) ? Optional.of(cutReport) : Optional.empty();
     }
 
     /** How many steps wait to be taken in. */

@@ -5,6 +5,7 @@ import dev.confab.history.AuditEntry;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.SystemNamespaces;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,10 +44,12 @@ final class RecordScan {
             throws IOException {
         try {
             Commit commit = CommitRecord.scan(
-                    WireReader.of(first, body.length()),
-                    WireReader.of(second, body.length()),
-                    (change, before) -> action.accept(
-                            AuditEntries.change(change.namespace(), change.key(), before, change.value())));
+                    WireReader.of(first, body.length()), WireReader.of(second, body.length()), (change, before) -> {
+                        if (!SystemNamespaces.isQuotaUse(change.namespace())) {
+                            action.accept(
+                                    AuditEntries.change(change.namespace(), change.key(), before, change.value()));
+                        }
+                    });
             return Optional.of(AuditEntries.of(commit.revision(), commit.time(), commit.cause(), null, List.of()));
         } catch (MalformedException e) {
             throw new IOException("the record of a commit is damaged", e);

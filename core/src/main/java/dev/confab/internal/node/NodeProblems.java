@@ -3,9 +3,12 @@ package dev.confab.internal.node;
 import dev.confab.internal.health.NodeHealth;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.permissions.Permissions;
+import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.rollout.NodeRollouts;
+import dev.confab.internal.state.quota.Capacity;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterLifecycle;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -41,8 +44,20 @@ record NodeProblems(
 
     /** Undecryptable values and failing backups may last, so they neither hide another problem nor are hidden by one. */
     private Optional<String> withLasting(Optional<String> other) {
-        return Stream.of(other, local.view().problem(), backups.problem())
+        return Stream.of(other, local.view().problem(), backups.problem(), capacity())
                 .flatMap(Optional::stream)
                 .reduce((first, next) -> first + "; " + next);
+    }
+
+    /** It is the same on all nodes, so only the leader says it. */
+    private Optional<String> capacity() {
+        Ledger own = voting.ledger();
+        return own == null || !own.isLeader()
+                ? Optional.empty()
+                : Stream.of(
+                                Capacity.problem(context.replica().state()),
+                                local.history().problem(Instant.now()))
+                        .flatMap(Optional::stream)
+                        .reduce((first, next) -> first + "; " + next);
     }
 }

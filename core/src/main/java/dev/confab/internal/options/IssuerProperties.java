@@ -12,21 +12,25 @@ record IssuerProperties(
         @Nullable String keys,
         @Nullable String groupsClaim,
         @Nullable String name,
-        @Nullable String authority) {
+        @Nullable String authority,
+        @Nullable String nameClaim) {
 
     /** A scheme of one letter is a drive of Windows. */
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z]{2,}:.*");
 
     TokenIssuer toIssuer() {
-        if (issuer == null || audience == null || keys == null) {
-            throw new IllegalArgumentException("issuer, audience and keys must be set, but "
-                    + (issuer == null ? "issuer" : audience == null ? "audience" : "keys") + " is not");
+        if (issuer == null || audience == null) {
+            throw new IllegalArgumentException(
+                    "issuer and audience must be set, but " + (issuer == null ? "issuer" : "audience") + " is not");
         }
-        TokenIssuer plain = ADDRESS.matcher(keys).matches()
-                ? TokenIssuer.of(issuer, audience, keys)
-                : TokenIssuer.of(issuer, audience, Path.of(keys));
+        TokenIssuer plain = keys == null
+                ? TokenIssuer.of(issuer, audience)
+                : ADDRESS.matcher(keys).matches()
+                        ? TokenIssuer.of(issuer, audience, keys)
+                        : TokenIssuer.of(issuer, audience, Path.of(keys));
         TokenIssuer grouped = groupsClaim == null ? plain : plain.groupsClaim(groupsClaim);
         TokenIssuer named = name == null ? grouped : grouped.named(name);
-        return authority == null ? named : named.trusting(Path.of(authority));
+        TokenIssuer shown = nameClaim == null ? named : named.nameClaim(nameClaim);
+        return authority == null ? shown : shown.trusting(Path.of(authority));
     }
 }

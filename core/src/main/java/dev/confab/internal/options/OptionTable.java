@@ -80,9 +80,12 @@ public final class OptionTable {
                             "The claim iss of the one identity provider whose tokens the voters accept. Needs confab.tls.voters and com.nimbusds:nimbus-jose-jwt."),
             Option.of("tokens.audience", String.class).is("What the claim aud of a token must be or contain."),
             Option.of("tokens.keys", String.class)
-                    .is("The https:// address of the provider's JSON Web Key Set (jwks_uri), or a file with it."),
+                    .is(
+                            "The https:// address of the provider's JSON Web Key Set (jwks_uri), or a file with it. By default the issuer's discovery document names it."),
             Option.of("tokens.groups-claim=groups", String.class)
                     .is("The claim with the groups. Dots lead into objects, as in realm_access.roles."),
+            Option.of("tokens.name-claim", String.class)
+                    .is("A claim that the history shows beside the subject, such as email or preferred_username."),
             Option.of("tokens.name", String.class)
                     .is(
                             "Makes the principals user@<name>:<subject> and group@<name>:<group>, instead of user:<subject> and group:<group>."),

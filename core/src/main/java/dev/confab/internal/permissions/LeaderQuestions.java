@@ -13,6 +13,8 @@ import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.raft.VoterId;
+import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.state.access.MissingRight;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterLifecycle;
 import dev.confab.internal.voters.VoterSurvey;
@@ -31,6 +33,8 @@ final class LeaderQuestions {
     private static final int PRINCIPALS = 1;
     private static final int DENIALS = 2;
     private static final int OBJECTIONS = 3;
+    private static final int DENIED_ELSEWHERE = 4;
+    private static final int ISSUERS = 5;
 
     /** The leader may wait for the keys of an issuer, or for the other voters. */
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
@@ -64,6 +68,33 @@ final class LeaderQuestions {
         return ask(OBJECTIONS, BearerToken.NONE).thenApply(LeaderQuestions::readTexts);
     }
 
+    /** The names of the leader's issuers; the empty text for one without a name. */
+    CompletableFuture<List<String>> issuers() {
+        return ask(ISSUERS, BearerToken.NONE).thenApply(LeaderQuestions::readTexts);
+    }
+
+    CompletableFuture<byte[]> countDenial(BearerToken token, MissingRight missing) {
+        byte[] payload = WireWriter.create()
+                .writeByte(DENIED_ELSEWHERE)
+                .writeString(missing.principal())
+                .writeString(missing.namespace())
+                .writeString(missing.right().name())
+                .toBytes();
+        return context.route().ask(SUBJECT, token, payload, ANSWER_MAX);
+    }
+
+    /** The table advises grants, so a node can name nobody but itself, a user whose token it has, or a token file. */
+    private static byte[] count(Ledger own, Caller proven, WireReader report) {
+        String named = report.readString(Caller.BYTES_MAX);
+        own.countDenial(
+                new MissingRight(
+                        named.startsWith("token:") ? named : proven.principal(),
+                        readText(report),
+                        Right.valueOf(readText(report))),
+                Instant.now());
+        return new byte[0];
+    }
+
     private CompletableFuture<WireReader> ask(int question, BearerToken token) {
         byte[] payload = WireWriter.create().writeByte(question).toBytes();
         return context.route().ask(SUBJECT, token, payload, ANSWER_MAX).thenApply(WireReader::of);
@@ -74,7 +105,8 @@ final class LeaderQuestions {
         if (own == null || !own.isLeader()) {
             return CompletableFuture.failedFuture(new IllegalStateException("the leader has changed; ask again"));
         }
-        int question = WireReader.of(payload).readByte();
+        WireReader reader = WireReader.of(payload);
+        int question = reader.readByte();
         return switch (question) {
             case PRINCIPALS ->
                 context.callers()
@@ -91,6 +123,12 @@ final class LeaderQuestions {
                                 failure -> "did not answer ("
                                         + Failures.unwrap(failure).getMessage() + ")")
                         .thenApply(answers -> encodeTexts(objections(answers)));
+            case DENIED_ELSEWHERE ->
+                context.callers().prove(from.certificate(), token).thenApply(caller -> count(own, caller, reader));
+            case ISSUERS ->
+                CompletableFuture.completedFuture(encodeTexts(context.options().tokenIssuers().stream()
+                        .map(issuer -> issuer.name().orElse(""))
+                        .toList()));
             default -> throw new UnknownMessageException("questions about permissions of kind " + question);
         };
     }

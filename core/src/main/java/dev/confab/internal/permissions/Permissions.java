@@ -4,6 +4,7 @@ import dev.confab.access.AccessMode;
 import dev.confab.access.Denial;
 import dev.confab.access.Grant;
 import dev.confab.access.Permission;
+import dev.confab.access.Right;
 import dev.confab.internal.gossip.transport.VoterNames;
 import dev.confab.internal.gossip.transport.tls.CertificateNames;
 import dev.confab.internal.local.PendingFutures;
@@ -12,6 +13,9 @@ import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.access.GrantNames;
 import dev.confab.internal.state.access.Grants;
+import dev.confab.internal.state.access.MissingRight;
+import dev.confab.internal.state.quota.Capacity;
+import dev.confab.internal.text.Log;
 import dev.confab.internal.token.TokenVerifier;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterLifecycle;
@@ -19,15 +23,27 @@ import dev.confab.internal.write.BearerToken;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.RulesUpgradeRequiredException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** A node's part in permissions. Each question first finds the leader and catches up, within the deadline. Thread-safe. */
 public final class Permissions {
 
     private static final String CERTIFICATE = "cert:";
+    private static final Log log = Log.of(Permissions.class);
+    private static final Duration REPORT_MAX = Duration.ofSeconds(5);
+
+    /** How many denials of the HTTP API this node reports in a minute, and how many of them for one principal. */
+    private static final int REPORTS_MAX = 600;
+
+    private static final int REPORTS_EACH_MAX = 60;
 
     private final NodeContext context;
     private final VoterLifecycle voting;
@@ -35,6 +51,10 @@ public final class Permissions {
     private final TokenVerifier verifier;
     private final LeaderQuestions leader;
     private final PendingFutures pending = new PendingFutures();
+
+    // Guarded by this.
+    private final List<String> reported = new ArrayList<>();
+    private long reportedMinute;
 
     public Permissions(NodeContext context, VoterLifecycle voting, Writer writer, TokenVerifier verifier) {
         this.context = context;
@@ -115,11 +135,91 @@ public final class Permissions {
         return rules() >= Rules.GRANTS ? call.get() : afterSync(deadline, call);
     }
 
+    /** As {@link #requireGrantRules}, for quotas and exact reads. */
+    public <T> CompletableFuture<T> requireTenantRules(Duration deadline, Supplier<CompletableFuture<T>> call) {
+        return rules() >= Rules.TENANTS ? call.get() : afterSync(Rules.TENANTS, deadline, call);
+    }
+
+    /** Has the leader count and log a write that this node has denied itself. Does not wait. */
+    public void reportDenial(BearerToken token, MissingRight missing) {
+        if (mayReport(missing.principal())) {
+            var unused = afterSync(REPORT_MAX, () -> leader.countDenial(token, missing))
+                    .whenComplete((counted, failure) -> {
+                        if (failure != null) {
+                            log.warn(
+                                    "[{}] denied a request: {}",
+                                    context.options().node(),
+                                    missing.toException().getMessage());
+                        }
+                    });
+        }
+    }
+
+    private synchronized boolean mayReport(String principal) {
+        long minute = TimeUnit.NANOSECONDS.toMinutes(System.nanoTime());
+        if (minute != reportedMinute) {
+            reportedMinute = minute;
+            reported.clear();
+        }
+        return reported.size() < REPORTS_MAX
+                && Collections.frequency(reported, principal) < REPORTS_EACH_MAX
+                && reported.add(principal);
+    }
+
+    /** Returns a future of why a grant for that principal may never match. It does not fail: an older leader does not name its issuers. */
+    public CompletableFuture<Optional<String>> mismatch(String principal, Duration deadline) {
+        if (principal.startsWith(CERTIFICATE)) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        } else if (principal.contains("*")) {
+            return CompletableFuture.completedFuture(Optional.of(principal
+                    + " matches only that very text, since * is no wildcard; grant to each subject, or to a group"));
+        }
+        String issuer = principal.substring(0, principal.indexOf(':')).replaceFirst("^[a-z]+@?", "");
+        return afterSync(deadline, leader::issuers)
+                .thenApply(known -> known.contains(issuer)
+                        ? Optional.<String>empty()
+                        : Optional.of(principal + " can never match: "
+                                + (known.isEmpty()
+                                        ? "the leader accepts no tokens"
+                                        : "the leader's issuers make principals such as "
+                                                + known.stream()
+                                                        .map(name ->
+                                                                "user" + (name.isEmpty() ? "" : "@" + name) + ":NAME")
+                                                        .collect(Collectors.joining(" and ")))))
+                .exceptionally(failure -> Optional.empty());
+    }
+
+    /** What to say if nobody else has a grant to administer that namespace. */
+    public Optional<String> lastAdministrator(String principal, String namespace) {
+        List<Grant> all = grants().covering(namespace).stream()
+                .filter(grant -> grant.right() == Right.ADMIN)
+                .toList();
+        return all.equals(List.of(new Grant(normalized(principal), namespace, Right.ADMIN)))
+                ? Optional.of(principal + " has the last ADMIN on " + namespace
+                        + "; without it only a voter's certificate can grant there")
+                : Optional.empty();
+    }
+
+    /** The time by which the leader would judge a write now. */
+    public Instant now() {
+        return Instant.now();
+    }
+
+    /** See {@link Capacity#overbooked}. */
+    public List<String> overbooked() {
+        return Capacity.overbooked(
+                context.replica().state(), context.options().history().bytesMax());
+    }
+
     private <T> CompletableFuture<T> afterSync(Duration deadline, Supplier<CompletableFuture<T>> call) {
+        return afterSync(Rules.GRANTS, deadline, call);
+    }
+
+    private <T> CompletableFuture<T> afterSync(int needed, Duration deadline, Supplier<CompletableFuture<T>> call) {
         return pending.of(writer.write(context.options().node().name(), "", new Command.Sync(), deadline)
-                .thenCompose(synced -> rules() >= Rules.GRANTS
+                .thenCompose(synced -> rules() >= needed
                         ? call.get()
-                        : CompletableFuture.failedFuture(new RulesUpgradeRequiredException(Rules.GRANTS, rules()))));
+                        : CompletableFuture.failedFuture(new RulesUpgradeRequiredException(needed, rules()))));
     }
 
     private int rules() {

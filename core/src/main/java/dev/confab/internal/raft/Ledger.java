@@ -4,7 +4,9 @@ import dev.confab.access.Denial;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.state.access.MissingRight;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +50,9 @@ public interface Ledger extends AutoCloseable {
 
     /** The rights that callers lacked since this ledger was opened, the most recent first; at most 1,000. */
     List<Denial> denials();
+
+    /** Counts a request that a node has denied before it came here. */
+    void countDenial(MissingRight missing, Instant time);
 
     /** Who leads, as far as this voter knows. */
     Optional<PeerId> leader();

@@ -54,7 +54,7 @@ final class ProposalGate {
             if (state.settings().version() >= Rules.GRANTS || (isLeaders && followsRecovery(state, items))) {
                 stateMachine.requireReadable(items);
                 return proposer.propose(
-                        CallerCodec.encode(stateMachine.grantedGroups().withGrantedGroupsOnly(caller)), bytes);
+                        CallerCodec.encode(stateMachine.grantedGroups().stamp(caller, items)), bytes);
             }
             List<Answer> refused = isLeaders ? List.of() : refused(state, caller, items);
             if (!refused.isEmpty()) {

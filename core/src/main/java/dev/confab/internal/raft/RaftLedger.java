@@ -16,6 +16,7 @@ import dev.confab.internal.raft.storage.AcknowledgedPositionStore;
 import dev.confab.internal.raft.storage.ConfigurationFile;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.state.access.MissingRight;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.MissingCode;
 import io.atomix.protocols.raft.RaftServer;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -237,6 +239,11 @@ public final class RaftLedger implements Ledger {
     @Override
     public List<Denial> denials() {
         return stateMachine.denials().list();
+    }
+
+    @Override
+    public void countDenial(MissingRight missing, Instant time) {
+        stateMachine.denials().add(List.of(missing), true, time);
     }
 
     /** This node with its disk, as the group counts it. */

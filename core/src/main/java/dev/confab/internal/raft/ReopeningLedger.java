@@ -4,10 +4,12 @@ import dev.confab.access.Denial;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.state.access.MissingRight;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.MissingCode;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -97,6 +99,14 @@ public final class ReopeningLedger implements Ledger {
     public List<Denial> denials() {
         Ledger open = current();
         return open == null ? List.of() : open.denials();
+    }
+
+    @Override
+    public void countDenial(MissingRight missing, Instant time) {
+        Ledger open = current();
+        if (open != null) {
+            open.countDenial(missing, time);
+        }
     }
 
     @Override

@@ -60,7 +60,7 @@ final class RolloutAccess {
             return false;
         }
         Caller caller = callers.apply(certificate);
-        return namespaces.stream().noneMatch(namespace -> grants.allows(caller, namespace, Right.READ));
+        return !grants.mayTry(caller, namespaces);
     }
 
     boolean needsKey() {
@@ -112,6 +112,7 @@ final class RolloutAccess {
                 .distinct()
                 .sorted()
                 .toList();
-        return "grant " + right() + " to " + Wording.list(principals);
+        return "grant " + right() + " to " + Wording.list(principals)
+                + " (with --exact on each, unless they may read all below)";
     }
 }

@@ -1,6 +1,7 @@
 package dev.confab.internal.state;
 
 import dev.confab.internal.state.access.MissingRight;
+import dev.confab.internal.text.ReleasedText;
 import dev.confab.model.InvalidValueException;
 import dev.confab.model.Limit;
 import dev.confab.model.LimitExceededException;
@@ -27,7 +28,14 @@ public sealed interface Decision {
     record Refused(long revision, Limit limit, long max, long actual, String subject) implements Decision {
 
         public LimitExceededException toException() {
-            return new LimitExceededException(limit, max, actual, subject);
+            return ReleasedText.QUOTA.begins(subject)
+                    ? new LimitExceededException(
+                            limit,
+                            max,
+                            actual,
+                            subject,
+                            "confab quota shows its use, and an administrator above it can raise it")
+                    : new LimitExceededException(limit, max, actual, subject);
         }
     }
 

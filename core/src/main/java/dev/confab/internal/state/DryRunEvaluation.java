@@ -33,7 +33,7 @@ public record DryRunEvaluation(
     /** Rehearses an update, an assignment, or one that was checked. Pure. */
     public static DryRunEvaluation of(State state, Cause cause, Command command) {
         Request request = new Request(NOBODY, state.head().epoch(), state.revision(), cause, command);
-        Evaluation evaluation = new Evaluation(state, request, cause, state.time());
+        Evaluation evaluation = new Evaluation(state, request, cause, state.time()).asDryRun();
         Decision decision = evaluation.applied().decision();
         Commit attempt = evaluation.attempt();
         Namespace stillOpen = evaluation.after().namespace(SystemNamespaces.ROLLOUTS);

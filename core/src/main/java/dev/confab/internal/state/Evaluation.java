@@ -1,7 +1,12 @@
 package dev.confab.internal.state;
 
+import dev.confab.access.Grant;
+import dev.confab.access.Right;
 import dev.confab.gossip.wire.Epoch;
+import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.state.codec.Canonical;
+import dev.confab.internal.state.quota.QuotaCheck;
 import dev.confab.internal.state.rollout.RolloutCommands;
 import dev.confab.internal.state.rollout.RolloutConflicts;
 import dev.confab.internal.state.rollout.RolloutNotes;
@@ -34,6 +39,8 @@ final class Evaluation {
     private final LimitChecks limits;
     private Cause cause;
     private State after;
+    private boolean isByAdministrator;
+    private boolean knowsTheDay = true;
     private Collection<Operation> carriedOut = List.of();
     private @Nullable Commit attempt;
     private @Nullable State attempted;
@@ -46,6 +53,22 @@ final class Evaluation {
         this.limits = new LimitChecks(before);
         this.cause = cause;
         this.after = before;
+        var unused = before.census(); // so that the next state inherits it
+    }
+
+    /** Lets an administrator of the cluster change permissions whatever is full. */
+    Evaluation sentBy(@Nullable Caller caller) {
+        isByAdministrator = caller != null
+                && before.settings().version() >= Rules.TENANTS
+                && Grants.changesPermissions(request.command())
+                && Grants.of(before).allows(caller, Grant.EVERYTHING, Right.ADMIN);
+        return this;
+    }
+
+    /** A dry run has only the time of the last commit, so it cannot tell whether a new day has begun. */
+    Evaluation asDryRun() {
+        knowsTheDay = false;
+        return this;
     }
 
     /** The state once the request is decided: the one before, unless it led to a commit. */
@@ -80,7 +103,24 @@ final class Evaluation {
         }
         boolean mayAdopt = command instanceof Command.Assign || command instanceof Command.ControlRollout;
         List<Change> notes = mayAdopt ? RolloutNotes.ofAdopted(before, applied.changes()) : List.of();
-        return notes.isEmpty() ? applied : extended(applied, notes);
+        return withinQuotas(notes.isEmpty() ? applied : extended(applied, notes), command);
+    }
+
+    /** What always passes is counted all the same. */
+    private Applied withinQuotas(Applied applied, Command command) {
+        QuotaCheck check = quotaCheck(applied);
+        if (check == null) {
+            return applied;
+        }
+        Decision refused =
+                isByAdministrator || QuotaCheck.alwaysPasses(command, attempt) ? null : check.refusal(knowsTheDay);
+        List<Change> records = check.records();
+        return refused != null || records.isEmpty() ? unless(refused, applied) : extended(applied, records);
+    }
+
+    private @Nullable QuotaCheck quotaCheck(Applied applied) {
+        Commit commit = applied.commit();
+        return commit == null || before.census().quotas().isEmpty() ? null : new QuotaCheck(before, commit, after);
     }
 
     /**
@@ -197,7 +237,11 @@ final class Evaluation {
             return Applied.of(new Outcome.Unchanged(before.revision()));
         }
         boolean beginsGrants = before.settings().version() < Rules.GRANTS && settings.version() >= Rules.GRANTS;
-        return committed(before.head().epoch(), beginsGrants ? PlantedRecords.removals(before) : List.of(), settings);
+        List<Change> planted = new ArrayList<>(beginsGrants ? PlantedRecords.removals(before) : List.of());
+        if (before.settings().version() < Rules.TENANTS && settings.version() >= Rules.TENANTS) {
+            planted.addAll(PlantedRecords.removalsForTenants(before));
+        }
+        return committed(before.head().epoch(), planted, settings);
     }
 
     private Applied update(Command.Update update) {
@@ -208,7 +252,7 @@ final class Evaluation {
         if (refused != null) {
             return Applied.of(refused);
         }
-        Collection<Operation> operations = lastOf(update.operations());
+        Collection<Operation> operations = lastOf(Grants.of(before).withExactReadsRevoked(update.operations()));
         carriedOut = operations;
         List<Change> changes = changesOf(operations);
         List<Change> entries = Expiries.begun(before, operations, cause, time);
@@ -371,7 +415,11 @@ final class Evaluation {
         List<Change> entries = new ArrayList<>(Expiries.begun(before, operations, author, time));
         entries.add(done);
         cause = SystemCause.cause(scheduled, SystemCause.SCHEDULED, request.cause());
-        return bounded(changesOf(operations), entries);
+        Applied applied = bounded(changesOf(operations), entries);
+        QuotaCheck check = quotaCheck(applied);
+        return check == null || QuotaCheck.onlyRemoves(applied.commit())
+                ? applied
+                : unless(check.refusal(true), applied);
     }
 
     /** No limit stands against it: the pressure of what was must never be what refuses a write. It is bounded by itself. */
@@ -392,7 +440,7 @@ final class Evaluation {
         }
         List<Change> changes = Expiries.withEnded(before, asked, entries);
         Applied applied = committed(before.head().epoch(), changes, null);
-        Decision refused = limits.storeTooLarge(after, changes);
+        Decision refused = isByAdministrator ? null : limits.storeTooLarge(after, changes);
         if (refused == null && !entries.isEmpty()) {
             refused = limits.checkGrowth(
                     Limit.PENDING, ScheduleIndex.size(before), ScheduleIndex.size(after), "the store");

@@ -1,5 +1,6 @@
 package dev.confab.internal.state;
 
+import dev.confab.internal.state.quota.Capacity;
 import dev.confab.model.Condition;
 import dev.confab.model.Limit;
 import java.time.Instant;
@@ -101,8 +102,25 @@ final class LimitChecks {
         if (first != null) {
             return namespaceTooLarge(after, first);
         }
-        Decision refused = checkGrowth(Limit.NAMESPACES, before.namespaceCount(), after.namespaceCount(), "the store");
-        return refused != null ? refused : checkGrowth(Limit.STORE_BYTES, before.bytes(), after.bytes(), "the store");
+        Namespace oldNotes = passingNotes(before);
+        Namespace newNotes = passingNotes(after);
+        long namespaces =
+                Capacity.namespaces(before) + Integer.signum(newNotes.size()) - Integer.signum(oldNotes.size());
+        Decision refused = checkGrowth(Limit.NAMESPACES, namespaces, Capacity.namespaces(after), "the store");
+        boolean grows = after.bytes() - newNotes.bytes() > before.bytes() - oldNotes.bytes()
+                || (hasTenants()
+                        && after.namespaceCount() - before.namespaceCount()
+                                > Long.signum(newNotes.revision()) - Long.signum(oldNotes.revision()));
+        return refused == null && grows ? check(Limit.STORE_BYTES, Capacity.bytes(after), "the store") : refused;
+    }
+
+    /** The records of rollbacks, if they pass a full store. */
+    private Namespace passingNotes(State state) {
+        return hasTenants() ? state.namespace(SystemNamespaces.ROLLBACKS) : Namespace.EMPTY;
+    }
+
+    private boolean hasTenants() {
+        return before.settings().version() >= Rules.TENANTS;
     }
 
     private @Nullable Decision namespaceTooLarge(State after, String name) {

@@ -38,6 +38,10 @@ public final class PermissionChanges {
                     "grant for " + Escapes.json(grant.principal()) + " on " + grant.namespace(),
                     grant.right().name());
         }
+        grants.exactReads()
+                .forEach(read -> all.put(
+                        "exact read for " + Escapes.json(read.principal()) + " on " + read.namespace(), "READ"));
+        state.census().quotas().forEach((prefix, quota) -> all.put("quota of " + prefix, quota.toString()));
         state.seals().all().forEach(seal -> all.put("public key of sealed " + seal.prefix(), seal.publicKey()));
         for (Change planted : PlantedRecords.removals(state)) {
             if (!Grants.isStoredIn(planted.namespace()) && !SystemNamespaces.isSealRecord(planted.namespace())) {

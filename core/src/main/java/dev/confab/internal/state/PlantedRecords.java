@@ -37,4 +37,12 @@ final class PlantedRecords {
                 operation instanceof Operation.Remove && SystemNamespaces.isPending(operation.namespace());
         return SystemNamespaces.isReserved(operation.namespace()) && !isCancellation;
     }
+
+    /** What the upgrade to {@link Rules#TENANTS} removes: it too can only have been planted before there were grants. */
+    static List<Change> removalsForTenants(State state) {
+        return state.namespaceNames().stream()
+                .filter(name -> SystemNamespaces.isOfTenants(name) || SystemNamespaces.isRolloutNotes(name))
+                .flatMap(name -> state.namespace(name).keys().stream().map(key -> state.change(name, key, null)))
+                .toList();
+    }
 }

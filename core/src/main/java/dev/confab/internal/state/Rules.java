@@ -15,7 +15,7 @@ import dev.confab.internal.schema.Spellings;
  *   <tr><td>2</td><td>0.2.0</td><td>upgrading the rules, changing limits</td></tr>
  *   <tr><td>3</td><td>0.2.0</td><td>rollouts</td></tr>
  *   <tr><td>4</td><td>0.3.0</td><td>a rule of a schema covers other spellings of its key; holders of a rollout are replaced within a step; grants; sealed prefixes</td></tr>
- *   <tr><td>5</td><td>0.4.0</td><td>all voters honour the claims in the backups directory; {@link Continuations}; steps of rollouts by label; notes on rollouts</td></tr>
+ *   <tr><td>5</td><td>0.4.0</td><td>all voters honour the claims in the backups directory; {@link Continuations}; steps of rollouts by label; notes on rollouts; {@link #TENANTS}</td></tr>
  * </table>
  */
 public final class Rules {
@@ -46,6 +46,9 @@ public final class Rules {
 
     /** The first that remember whether a rollout came from a plan, and what aborted ones tried. */
     public static final int ROLLOUT_NOTES = 5;
+
+    /** The first with quotas, exact reads and the names of users, and in which emptied namespaces do not count. */
+    public static final int TENANTS = 5;
 
     /** The newest that this release supports. */
     public static final SupportedRules NEWEST = new SupportedRules(CONTINUATION, "0.4.0");

@@ -3,6 +3,7 @@ package dev.confab.internal.state;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.Head;
 import dev.confab.internal.schema.Schema;
+import dev.confab.internal.state.quota.Census;
 import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.internal.state.seal.Seals;
 import dev.confab.model.ChainMismatchException;
@@ -37,6 +38,8 @@ public final class State {
 
     /** Read on first use, and handed on to later states; racy on purpose, for every value it can have is right. */
     private @Nullable Seals seals;
+
+    private volatile @Nullable Census census;
 
     public State(Head head, Instant time, ClusterSettings settings, PersistentMap<Namespace> namespaces, long bytes) {
         this.head = head;
@@ -98,6 +101,16 @@ public final class State {
         return known;
     }
 
+    /** The quotas and their use. The first call goes through all namespaces; later states inherit the result. */
+    public Census census() {
+        Census known = stable.census;
+        if (known == null) {
+            known = Census.count(stable);
+            stable.census = known;
+        }
+        return known;
+    }
+
     /** Returns the names of all namespaces that ever had a key, sorted. */
     public List<String> namespaceNames() {
         return namespaces.sortedKeys();
@@ -138,8 +151,8 @@ public final class State {
         PersistentMap.Edit<Namespace> edited = namespaces.edit();
         long newBytes = bytes;
         boolean keepsSeals = commit.settings().isEmpty();
-        for (Map.Entry<String, List<Change>> changed :
-                byNamespace(commit.changes()).entrySet()) {
+        Map<String, List<Change>> changes = byNamespace(commit.changes());
+        for (Map.Entry<String, List<Change>> changed : changes.entrySet()) {
             Namespace before = namespace(changed.getKey());
             Namespace after = before.apply(changed.getValue(), commit.revision());
             newBytes += after.bytes() - before.bytes();
@@ -149,6 +162,10 @@ public final class State {
         State next =
                 new State(commit.head(), commit.time(), commit.settings().orElse(settings), edited.build(), newBytes);
         next.seals = keepsSeals ? seals : null;
+        Census known = census;
+        if (known != null && commit.settings().isEmpty()) {
+            next.census = known.after(this, next, changes);
+        }
         return next;
     }
 

@@ -106,7 +106,7 @@ public final class StateMachine {
             return Applied.of(synced(request.epoch())); // asking twice does no harm: not remembered
         }
         if (!checksCallers()) {
-            return applyAllowed(request, request.cause(), proposed);
+            return applyAllowed(request, null, request.cause(), proposed);
         }
         // Senders of every release send a request again after this answer, and then it gets its stamp.
         return caller == null
@@ -119,12 +119,12 @@ public final class StateMachine {
         Cause cause = Authors.proven(state, caller, request.cause());
         Decision refusal = check.refusal();
         Applied applied = refusal == null
-                ? applyAllowed(request, cause, proposed)
+                ? applyAllowed(request, caller, cause, proposed)
                 : once(request, cause, () -> Applied.of(refusal));
         return applied.decision() instanceof Decision.Forgotten ? applied : applied.withMissing(check.missing());
     }
 
-    private Applied applyAllowed(Request request, Cause cause, Instant proposed) {
+    private Applied applyAllowed(Request request, @Nullable Caller caller, Cause cause, Instant proposed) {
         if (request.command() instanceof Command.Recover recover) {
             return recover(request, recover, proposed);
         }
@@ -132,9 +132,10 @@ public final class StateMachine {
             return Applied.of(new Decision.Unfounded(state.revision()));
         }
         if (request.command() instanceof Command.Tick || request.command() instanceof Command.Compact) {
-            return evaluated(request, cause, proposed); // asking twice does no harm, and writers need the memory
+            return evaluated(
+                    request, caller, cause, proposed); // asking twice does no harm, and writers need the memory
         }
-        return once(request, cause, () -> evaluated(request, cause, proposed));
+        return once(request, cause, () -> evaluated(request, caller, cause, proposed));
     }
 
     /** Decides and remembers, unless the request may have been committed before: then not even a denial would be true. */
@@ -147,8 +148,8 @@ public final class StateMachine {
         return applied.withRefused(request.with(cause));
     }
 
-    private Applied evaluated(Request request, Cause cause, Instant proposed) {
-        Evaluation evaluation = new Evaluation(state, request, cause, timeAfter(proposed));
+    private Applied evaluated(Request request, @Nullable Caller caller, Cause cause, Instant proposed) {
+        Evaluation evaluation = new Evaluation(state, request, cause, timeAfter(proposed)).sentBy(caller);
         Applied applied = evaluation.applied().shortened();
         state = evaluation.after();
         return applied;

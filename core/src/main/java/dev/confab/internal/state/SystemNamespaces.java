@@ -53,6 +53,9 @@ public final class SystemNamespaces {
 
     private static final String ACCESS = PREFIX + "access/";
 
+    private static final String EXACT_READS = PREFIX + "exact-reads/";
+    private static final String QUOTAS = PREFIX + "quotas/";
+    private static final String QUOTA_USE = PREFIX + "quota-use/";
     private static final String SEALED = PREFIX + "sealed/";
 
     private SystemNamespaces() {}
@@ -74,6 +77,43 @@ public final class SystemNamespaces {
 
     public static boolean isAccess(String namespace) {
         return namespace.startsWith(ACCESS);
+    }
+
+    /** Holds who may read that namespace alone. */
+    public static String exactReads(String name) {
+        return EXACT_READS + name;
+    }
+
+    public static boolean isExactReads(String namespace) {
+        return namespace.startsWith(EXACT_READS);
+    }
+
+    /** Holds the quota of that prefix. */
+    public static String quota(String name) {
+        return QUOTAS + name;
+    }
+
+    public static boolean isQuota(String namespace) {
+        return namespace.startsWith(QUOTAS);
+    }
+
+    /** Holds how much that prefix has written today. */
+    public static String quotaUse(String name) {
+        return QUOTA_USE + name;
+    }
+
+    public static boolean isQuotaUse(String namespace) {
+        return namespace.startsWith(QUOTA_USE);
+    }
+
+    /** Whether it has a meaning only from {@link Rules#TENANTS} on. */
+    public static boolean isOfTenants(String namespace) {
+        return isExactReads(namespace) || isQuota(namespace) || isQuotaUse(namespace);
+    }
+
+    /** Whether it holds grants of either kind, the mode or a quota. */
+    public static boolean isPermissions(String namespace) {
+        return isAccess(namespace) || namespace.equals(ACCESS_MODE) || isExactReads(namespace) || isQuota(namespace);
     }
 
     public static boolean isReserved(String namespace) {

@@ -12,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The claims of a token (RFC 7519, 4.1). Each check throws an {@link InvalidTokenException}; none proves who wrote them. Immutable. */
@@ -22,6 +23,8 @@ final class Claims {
 
     /** OpenID Connect allows a subject 255 ASCII characters. */
     static final int NAME_BYTES_MAX = 255;
+
+    private static final int SHOWN_CHARS_MAX = 48;
 
     /** The end of the year 9999. A later time is most likely in milliseconds. */
     private static final long SECONDS_MAX = 253_402_300_799L;
@@ -77,7 +80,21 @@ final class Claims {
                 .map(group -> "group" + scope + group)
                 .distinct()
                 .toList();
-        return Caller.ofToken("user" + scope + subject, groups);
+        return Caller.ofToken("user" + scope + subject, groups)
+                .named(issuer.nameClaim().map(this::shownName).orElse(""));
+    }
+
+    /** Users may choose it, so it has nothing with which it could pass for a principal. */
+    private String shownName(String claim) {
+        if (!(find(claims, claim) instanceof String name) || !isName(name.strip())) {
+            return "";
+        }
+        return name.strip()
+                .replaceAll("[\\[\\]:]", " ")
+                .codePoints()
+                .limit(SHOWN_CHARS_MAX)
+                .mapToObj(Character::toString)
+                .collect(Collectors.joining());
     }
 
     /** Half a surrogate pair would be stored as {@code ?}, and so as somebody else. */

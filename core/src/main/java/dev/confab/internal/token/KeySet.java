@@ -28,7 +28,12 @@ record KeySet(List<Key> keys, List<Skipped> skipped) {
     /** RFC 7518, 3.3. */
     static final int RSA_BITS_MIN = 2048;
 
-    record Key(@Nullable String id, String algorithm, PublicKey publicKey) {}
+    record Key(@Nullable String id, String algorithm, PublicKey publicKey, boolean isAlsoForPss) {
+
+        boolean isFor(String other) {
+            return algorithm.equals(other) || (isAlsoForPss && other.equals("PS256"));
+        }
+    }
 
     /** A key that is not used; {@code isUnsupported} if this process lacks the code for it. */
     record Skipped(@Nullable Object id, String reason, boolean isUnsupported) {}
@@ -88,9 +93,13 @@ record KeySet(List<Key> keys, List<Skipped> skipped) {
             if (bits < RSA_BITS_MIN) {
                 throw new JOSEException("RSA needs at least " + RSA_BITS_MIN + " bits, has " + bits);
             }
-            key = new Key(jwk.getKeyID(), "RS256", rsa.toPublicKey());
+            key = new Key(
+                    jwk.getKeyID(),
+                    String.valueOf(jwk.getAlgorithm()).equals("PS256") ? "PS256" : "RS256",
+                    rsa.toPublicKey(),
+                    jwk.getAlgorithm() == null);
         } else if (jwk instanceof ECKey ec && ec.getCurve().equals(Curve.P_256)) {
-            key = new Key(jwk.getKeyID(), "ES256", ec.toPublicKey());
+            key = new Key(jwk.getKeyID(), "ES256", ec.toPublicKey(), false);
         } else {
             throw new JOSEException("neither RSA nor EC on P-256");
         }
@@ -114,7 +123,7 @@ record KeySet(List<Key> keys, List<Skipped> skipped) {
     private List<Key> candidates(SignedToken token) {
         String id = token.keyId();
         return keys.stream()
-                .filter(key -> key.algorithm().equals(token.algorithm()))
+                .filter(key -> key.isFor(token.algorithm()))
                 .filter(key -> id == null || key.id() == null || id.equals(key.id()))
                 .toList();
     }
@@ -134,7 +143,7 @@ record KeySet(List<Key> keys, List<Skipped> skipped) {
                 .findFirst()
                 .orElseGet(() -> "the token's key (kid) must be one of its issuer's " + token.algorithm() + " keys "
                         + Quotes.of(keys.stream()
-                                .filter(key -> key.algorithm().equals(token.algorithm()))
+                                .filter(key -> key.isFor(token.algorithm()))
                                 .map(Key::id)
                                 .toList())
                         + ", was " + Quotes.of(id));
@@ -146,7 +155,7 @@ record KeySet(List<Key> keys, List<Skipped> skipped) {
         return keys.isEmpty()
                 ? (skipped.stream().anyMatch(Skipped::isUnsupported)
                                 ? "none can be used here"
-                                : "expected a key for RS256 or ES256, found none")
+                                : "expected a key for RS256, PS256 or ES256, found none")
                         + skipped.stream()
                                 .limit(Quotes.ITEMS_MAX)
                                 .map(key -> "; " + describe(key))

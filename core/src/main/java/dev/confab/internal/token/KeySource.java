@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.confab.access.TokenIssuer;
+import dev.confab.internal.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -45,17 +47,35 @@ final class KeySource {
     /** Blocks. */
     KeySet read() throws IOException {
         if (!isFile(issuer)) {
-            return fetch();
+            String text = fetch(issuer.keys());
+            return KeySet.parse(
+                    String.valueOf(issuer.keys().getPath()).endsWith("/.well-known/openid-configuration")
+                            ? fetch(keysOf(text))
+                            : text);
         }
         try (InputStream in = open(Path.of(issuer.keys()))) {
-            return parse(in);
+            return KeySet.parse(text(in));
+        }
+    }
+
+    /** The document must be of this issuer (OpenID Connect Discovery 1.0, section 4.3). */
+    private URI keysOf(String discovery) throws IOException {
+        try {
+            JsonObject document = JsonObject.parse(discovery);
+            if (!document.text("issuer").equals(issuer.issuer())) {
+                throw new IOException("the discovery document is for the issuer " + Quotes.of(document.text("issuer"))
+                        + "; name the issuer exactly so");
+            }
+            return TokenIssuer.of(issuer.issuer(), issuer.audience(), document.text("jwks_uri"))
+                    .keys();
+        } catch (IllegalArgumentException e) {
+            throw new IOException("expected a discovery document: " + e.getMessage(), e);
         }
     }
 
     /** The JDK follows redirects only within one protocol, so never to HTTP. */
-    private KeySet fetch() throws IOException {
-        HttpsURLConnection connection =
-                (HttpsURLConnection) issuer.keys().toURL().openConnection();
+    private String fetch(URI address) throws IOException {
+        HttpsURLConnection connection = (HttpsURLConnection) address.toURL().openConnection();
         connection.setSSLSocketFactory(sockets());
         connection.setConnectTimeout((int) TIMEOUT.toMillis());
         connection.setReadTimeout((int) TIMEOUT.toMillis());
@@ -69,7 +89,7 @@ final class KeySource {
                 throw new IOException("expected the status 200, found " + status
                         + (location == null ? "" : " with a redirect to " + Quotes.of(location)));
             }
-            return parse(connection.getInputStream());
+            return text(connection.getInputStream());
         } catch (SSLHandshakeException e) {
             throw new IOException(
                     "the TLS handshake failed; if the provider has a private certificate authority, name it with trusting(...): "
@@ -112,11 +132,11 @@ final class KeySource {
         return Files.newInputStream(file);
     }
 
-    private KeySet parse(InputStream in) throws IOException {
+    private String text(InputStream in) throws IOException {
         byte[] bytes = readAll(in);
         // Windows PowerShell redirects output as UTF-16, with a byte order mark.
         boolean isUtf16 = bytes.length > 0 && (bytes[0] == (byte) 0xff || bytes[0] == (byte) 0xfe);
-        return KeySet.parse(new String(bytes, isUtf16 ? UTF_16 : UTF_8));
+        return new String(bytes, isUtf16 ? UTF_16 : UTF_8);
     }
 
     private byte[] readAll(InputStream in) throws IOException {

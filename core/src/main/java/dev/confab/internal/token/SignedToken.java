@@ -24,7 +24,7 @@ final class SignedToken {
     private static final Pattern FORM = Pattern.compile("[\\w-]+={0,2}\\.[\\w-]+={0,2}\\.[\\w-]*={0,2}");
 
     private static final Pattern TYPE = Pattern.compile("(?i)(application/)?(at\\+)?jwt");
-    private static final Set<String> ALGORITHMS = Set.of("RS256", "ES256");
+    private static final Set<String> ALGORITHMS = Set.of("RS256", "PS256", "ES256");
 
     private final JWSObject jws;
 
@@ -67,7 +67,7 @@ final class SignedToken {
         String algorithm = header.getAlgorithm().getName();
         if (!ALGORITHMS.contains(algorithm)) {
             throw new InvalidTokenException(
-                    "the token's algorithm (alg) must be RS256 or ES256, was " + Quotes.of(algorithm));
+                    "the token's algorithm (alg) must be RS256, PS256 or ES256, was " + Quotes.of(algorithm));
         }
         if (header.getType() != null
                 && !TYPE.matcher(header.getType().getType()).matches()) {

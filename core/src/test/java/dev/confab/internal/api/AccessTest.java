@@ -41,7 +41,8 @@ final class AccessTest extends SharedCluster {
         ApiClient stranger = new ApiClient(served.port, served.issuer.token("stranger"));
         applied(served.voter.access().grant("group:shop", "shop", Right.WRITE));
         applied(served.voter.access().grant("user:ann", "prod/read", Right.READ));
-        ann.send("GET caller").is("401 invalid-token");
+        ann.send("GET caller").is("200");
+        ann.send("GET head").is("401 invalid-token");
 
         applied(served.voter.access().enforce());
 

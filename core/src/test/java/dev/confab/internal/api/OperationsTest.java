@@ -82,6 +82,10 @@ final class OperationsTest extends SharedCluster {
                 DELETE grants?principal=user:ann&namespace=tenant
                 PUT sealing/tenant {'publicKey':'KEY'}
                 POST reseals/tenant
+                PATCH quotas/tenant {'max':{'labels':1}}
+                GET quotas
+                DELETE quotas/tenant
+                PUT limits?limit=NAMESPACES&max=20000
                 PUT access?mode=OFF
                 """.replace(
                         "KEY",

@@ -73,6 +73,9 @@ final class ServedCluster implements AutoCloseable {
                 GET access
                 GET grants?principal=user:ann&namespace=NS
                 GET denials
+                GET quotas
+                GET limits
+                GET grants/advice?principal=user:ann&namespace=NS
                 POST plans {'values':{'NS':{'a':'1'}},'rules':{'NS':{'a':'required'}},'prune':true}
                 POST searches?pageBytes=1000 {'text':'a'}
                 PUT keys/NS/a?because=why&as=ann&timeout=10s 1

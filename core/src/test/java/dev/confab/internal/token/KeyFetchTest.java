@@ -19,6 +19,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.confab.access.TokenIssuer;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.state.access.Caller;
 import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestIssuer;
@@ -38,6 +39,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -100,6 +102,28 @@ final class KeyFetchTest {
         provider = keys(NEW);
         verification.advance(Duration.ofNanos(1));
         assertThat(verification.refusal(sign(OLD, claims()))).endsWith("keys [\"new\"], was \"old\"");
+    }
+
+    @Test
+    void shouldFindTheKeysByTheDiscoveryDocumentOfThatIssuer() {
+        byte[] document = Json.write(Map.of("issuer", address, "jwks_uri", address + "/keys"))
+                .getBytes(UTF_8);
+        server.createContext("/.well-known/openid-configuration", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, document.length);
+                exchange.getResponseBody().write(document);
+            }
+        });
+
+        try (Verification right = new Verification(
+                        TokenIssuer.of(address, "confab").nameClaim("name").trusting(TestAuthority.authority()));
+                Verification other =
+                        new Verification(TokenIssuer.of(address + "/", "confab").trusting(TestAuthority.authority()))) {
+            assertThat(right.caller(sign(OLD, claims("iss", address, "name", "A] user:root")))
+                            .name())
+                    .isEqualTo("A  user root");
+            assertThat(other.refusal(sign(OLD, claims("iss", address + "/")))).contains("name the issuer exactly so");
+        }
     }
 
     @Test

@@ -69,7 +69,7 @@ final class KeyFileTest {
             -----BEGIN PUBLIC KEY-----                 | found PEM
             {"kty": "EC"}                              | found an object with ["kty"]
             {"jwks_uri": "https://acme.example/keys"}  | use its jwks_uri, "https://acme.example/keys"
-            {"keys": []}                               | expected a key for RS256 or ES256, found none
+            {"keys": []}                               | expected a key for RS256, PS256 or ES256, found none
             {"keys": [{"kty": "oct", "k": "c2VjcmV0"}]} | neither RSA nor EC on P-256
             """)
     void shouldRefuseToStartWithAnUnusableFile(String content, String reason) throws IOException {

@@ -79,8 +79,8 @@ final class TokenVerifierTest {
         String unsigned =
                 Base64URL.encode("{\"alg\":\"" + none + "\"}") + "." + new Payload(claims()).toBase64URL() + ".";
 
-        assertThat(verification.refusal(unsigned)).endsWith("must be RS256 or ES256, was \"" + none + "\"");
-        assertThat(verification.refusal(unsigned + "AAAA")).contains("must be RS256 or ES256");
+        assertThat(verification.refusal(unsigned)).endsWith("must be RS256, PS256 or ES256, was \"" + none + "\"");
+        assertThat(verification.refusal(unsigned + "AAAA")).contains("must be RS256, PS256 or ES256");
     }
 
     @Test
@@ -90,13 +90,13 @@ final class TokenVerifierTest {
                 new JWSHeader.Builder(JWSAlgorithm.HS256).keyID("rsa").build();
 
         assertThat(verification.refusal(sign(secret, header, new Payload(claims()))))
-                .endsWith("must be RS256 or ES256, was \"HS256\"");
+                .endsWith("must be RS256, PS256 or ES256, was \"HS256\"");
     }
 
     @Test
     void shouldRefuseAnotherAlgorithmOfTheRightKey() {
-        assertThat(verification.refusal(sign(RSA, new JWSHeader(JWSAlgorithm.PS256), new Payload(claims()))))
-                .endsWith("was \"PS256\"");
+        assertThat(verification.refusal(sign(RSA, new JWSHeader(JWSAlgorithm.PS384), new Payload(claims()))))
+                .endsWith("was \"PS384\"");
     }
 
     @Test
@@ -360,5 +360,13 @@ final class TokenVerifierTest {
         } catch (JOSEException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    @Test
+    void shouldAcceptPssWithAnRsaKey() {
+        assertThat(verification
+                        .caller(sign(RSA, new JWSHeader(JWSAlgorithm.PS256), new Payload(claims())))
+                        .principal())
+                .isEqualTo("user:alice");
     }
 }

@@ -21,6 +21,9 @@ public enum ReleasedText {
     /** The start of the refusal of a token whose issuer's keys cannot be read. */
     TOKEN_KEYS_MISSING("the token could not be verified: "),
 
+    /** The start of the subject of a refusal by a quota, which travels as one by a limit. */
+    QUOTA("the quota of "),
+
     /** What a violation expects if a sealed value cannot be checked. It has an explanation in place of the value. */
     NEEDS_DECRYPTION("decrypted to check the rule"),
 

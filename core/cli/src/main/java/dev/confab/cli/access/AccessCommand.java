@@ -1,6 +1,7 @@
 package dev.confab.cli.access;
 
 import dev.confab.access.AccessMode;
+import dev.confab.access.ExactRead;
 import dev.confab.access.Grant;
 import dev.confab.cli.Report;
 import dev.confab.cli.client.ClusterClient;
@@ -38,9 +39,18 @@ public final class AccessCommand extends PermissionCommand {
                 .filter(grant ->
                         GrantScope.covers(path, grant.namespace()) || GrantScope.covers(grant.namespace(), path))
                 .toList();
+        List<ExactRead> exactReads = access.exactReads().stream()
+                .filter(read -> GrantScope.covers(path, read.namespace()))
+                .toList();
         return Report.done(
-                GrantTexts.line(mode) + "\n" + GrantTexts.table(grants),
-                Json.object("mode", GrantTexts.name(mode), "grants", grants));
+                GrantTexts.line(mode) + "\n" + GrantTexts.table(grants, exactReads),
+                Json.object(
+                        "mode",
+                        GrantTexts.name(mode),
+                        "grants",
+                        grants,
+                        "exactReads",
+                        exactReads.isEmpty() ? null : exactReads));
     }
 
     @Override

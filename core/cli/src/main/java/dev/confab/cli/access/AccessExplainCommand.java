@@ -1,5 +1,6 @@
 package dev.confab.cli.access;
 
+import dev.confab.access.ExactRead;
 import dev.confab.cli.ConfabCommand;
 import dev.confab.cli.Report;
 import dev.confab.cli.client.ClusterClient;
@@ -8,6 +9,7 @@ import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -38,14 +40,22 @@ final class AccessExplainCommand extends PermissionCommand {
         PermissionView permission = cluster.permission(principal, scope.of(arguments));
         GrantScope.warnIfUnknown(cluster, program(), permission.namespace());
         warnIfVotersAreUnknown(cluster, program(), principal);
+        String groups = principal.replaceFirst("^user([^:]*:).*", "group$1");
+        List<ExactRead> exactReads = cluster.access().exactReads().stream()
+                .filter(read -> read.namespace().equals(permission.namespace()))
+                .filter(read -> read.principal().equals(permission.principal())
+                        || (!groups.equals(principal) && read.principal().startsWith(groups)))
+                .toList();
         return Report.done(
-                permission
-                        .toPermission()
-                        .toString()
-                        .lines()
+                Stream.concat(
+                                permission.toPermission().toString().lines(),
+                                exactReads.stream().map(read -> "  besides: " + read))
                         .map(line -> Escapes.line(line) + "\n")
                         .collect(Collectors.joining()),
-                Json.copyOf(permission).with("principal", principal).with("mode", GrantTexts.name(permission.mode())));
+                Json.copyOf(permission)
+                        .with("principal", principal)
+                        .with("exactReads", exactReads.isEmpty() ? null : exactReads)
+                        .with("mode", GrantTexts.name(permission.mode())));
     }
 
     static void warnIfVotersAreUnknown(ClusterClient cluster, ConfabCommand program, String principal) {

@@ -6,6 +6,7 @@ import dev.confab.cli.Report;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.write.WriteOptions;
+import dev.confab.internal.api.message.AccessMessages.GrantAdvice;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -41,6 +43,9 @@ final class AccessGrantCommand extends PermissionCommand {
             description = "READ, WRITE, SCHEMA or ADMIN; each includes those before it.")
     private List<String> arguments = List.of();
 
+    @Option(names = "--exact", description = "With READ: this namespace alone, such as a layer that tenants share.")
+    private boolean isExact;
+
     @Mixin
     private GrantScope scope = new GrantScope();
 
@@ -52,17 +57,29 @@ final class AccessGrantCommand extends PermissionCommand {
         Right right = right(arguments.get(arguments.size() - 1));
         String namespace = scope.of(arguments.subList(0, arguments.size() - 1));
         List<Grant> covering = cluster.permission(principal, namespace).grants();
+        GrantAdvice advice = cluster.advice(principal, namespace);
+        advice.mismatch().ifPresent(program()::warn);
+        advice.lastAdministrator()
+                .filter(last -> right != Right.ADMIN && !isExact)
+                .ifPresent(program()::warn);
         WriteView outcome = cluster.send(
-                writeOptions.addTo(ApiRequest.grant("PUT", principal, namespace).with("right", right)),
+                writeOptions.addTo(ApiRequest.grant("PUT", principal, namespace)
+                        .with("right", right)
+                        .with("exact", isExact)),
                 WriteView.class);
         GrantScope.warnIfUnknown(cluster, program(), namespace);
         Optional<Right> before = Optional.empty();
         for (Grant grant : covering) {
-            boolean isReplaced = grant.namespace().equals(namespace);
+            boolean isReplaced = !isExact && grant.namespace().equals(namespace);
             if (isReplaced) {
                 before = Optional.of(grant.right());
             }
-            if (!right.includes(grant.right())) {
+            if (isExact) {
+                program()
+                        .warn(
+                                GrantTexts.sentence(grant)
+                                        + ", which also covers all below it; to narrow that, revoke it and repeat this command");
+            } else if (!right.includes(grant.right())) {
                 program()
                         .warn(
                                 isReplaced

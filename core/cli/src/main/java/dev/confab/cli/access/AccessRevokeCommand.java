@@ -4,6 +4,7 @@ import dev.confab.access.AccessMode;
 import dev.confab.cli.Report;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.write.Approval;
 import dev.confab.cli.write.WriteOptions;
 import dev.confab.internal.api.message.AccessMessages.PermissionView;
 import dev.confab.internal.api.message.AccessMessages.RevocationView;
@@ -20,7 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "revoke",
         customSynopsis = "confab access revoke [OPTIONS] PRINCIPAL (NAMESPACE | --everything)",
-        description = "Removes the grant for exactly that namespace, and says what remains and what goes on.",
+        description =
+                "Removes the grant and the exact read for that very namespace, and says what remains and what goes on.",
         footer = {"", "Example:", "  confab access revoke user:bob prod/acme"})
 final class AccessRevokeCommand extends PermissionCommand {
 
@@ -29,6 +31,9 @@ final class AccessRevokeCommand extends PermissionCommand {
 
     @Parameters(index = "1..*", paramLabel = "NAMESPACE", hideParamSyntax = true)
     private List<String> arguments = List.of();
+
+    @Mixin
+    private Approval approval = new Approval();
 
     @Mixin
     private GrantScope scope = new GrantScope();
@@ -44,6 +49,12 @@ final class AccessRevokeCommand extends PermissionCommand {
     @Override
     protected Report run(ClusterClient cluster) {
         String namespace = scope.of(arguments);
+        cluster.advice(principal, namespace).lastAdministrator().ifPresent(last -> {
+            program().warn(last);
+            if (program().console().isTerminal()) {
+                approval.confirm(program().console(), last, "Revoke it?");
+            }
+        });
         RevocationView revocation = cluster.send(
                 writeOptions.addTo(ApiRequest.grant("DELETE", principal, namespace)), RevocationView.class);
         if (revocation.write().outcome().equals("unchanged")) {

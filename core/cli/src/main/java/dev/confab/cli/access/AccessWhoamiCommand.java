@@ -3,6 +3,7 @@ package dev.confab.cli.access;
 import dev.confab.Access;
 import dev.confab.access.Grant;
 import dev.confab.cli.ClusterCommand;
+import dev.confab.cli.ExitCode;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.cli.client.ApiRequest;
@@ -31,6 +32,16 @@ final class AccessWhoamiCommand extends ClusterCommand {
         return program().settings().urlWithoutAlternative();
     }
 
+    /** Through a URL it asks nothing else, since the user may have no right yet. */
+    @Override
+    public Integer call() {
+        if (url().isEmpty()) {
+            return super.call();
+        }
+        program().print(run(program().client(url().get())));
+        return ExitCode.DONE;
+    }
+
     @Override
     protected Report run(ClusterClient cluster) {
         CallerView caller = cluster.member()
@@ -47,18 +58,21 @@ final class AccessWhoamiCommand extends ClusterCommand {
         List<Grant> grants = caller.grants();
         String names =
                 principals.stream().map(name -> Escapes.line(name) + "\n").collect(Collectors.joining());
-        String rights = isVoter ? "a voter's certificate administers everything\n" : GrantTexts.table(grants);
+        String rights = isVoter
+                ? "a voter's certificate administers everything\n"
+                : GrantTexts.table(grants, caller.exactReads());
         return Report.done(
                 names + "\n" + rights,
                 Json.object(
-                        "principal",
-                        principal,
-                        "groups",
-                        principals.subList(1, principals.size()),
-                        "voter",
-                        isVoter,
-                        "grants",
-                        grants));
+                                "principal",
+                                principal,
+                                "groups",
+                                principals.subList(1, principals.size()),
+                                "voter",
+                                isVoter,
+                                "grants",
+                                grants)
+                        .with("exactReads", caller.exactReads().isEmpty() ? null : caller.exactReads()));
     }
 
     private static CallerView askLeader(Access access) {
@@ -67,6 +81,9 @@ final class AccessWhoamiCommand extends ClusterCommand {
                 principals,
                 access.grants().stream()
                         .filter(grant -> principals.contains(grant.principal()))
+                        .toList(),
+                access.exactReads().stream()
+                        .filter(read -> principals.contains(read.principal()))
                         .toList());
     }
 }

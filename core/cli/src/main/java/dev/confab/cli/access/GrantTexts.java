@@ -1,6 +1,7 @@
 package dev.confab.cli.access;
 
 import dev.confab.access.AccessMode;
+import dev.confab.access.ExactRead;
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
 import dev.confab.cli.Table;
@@ -30,7 +31,8 @@ public final class GrantTexts {
         String scope = namespace.equals(Grant.EVERYTHING)
                 ? "--everything"
                 : (namespace.startsWith("-") ? "-- " : "") + quoted(namespace);
-        return Optional.of("confab access grant " + quoted(principal) + " " + scope + " " + right);
+        return Optional.of("confab access grant " + quoted(principal) + " "
+                + (right == Right.READ && !namespace.equals(Grant.EVERYTHING) ? "--exact " : "") + scope + " " + right);
     }
 
     private static String quoted(String word) {
@@ -61,9 +63,10 @@ public final class GrantTexts {
         return "access: " + name(mode) + " (" + meaning + ")\n";
     }
 
-    static String table(List<Grant> grants) {
+    static String table(List<Grant> grants, List<ExactRead> exactReads) {
         Table table = new Table("NAMESPACE", "PRINCIPAL", "RIGHT");
         grants.forEach(grant -> table.row(grant.namespace(), grant.principal(), grant.right()));
+        exactReads.forEach(read -> table.row(read.namespace(), read.principal(), "READ (exact)"));
         return table.toString();
     }
 }

@@ -6,6 +6,7 @@ import dev.confab.cli.access.GrantScope;
 import dev.confab.cli.write.Written;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.AccessMessages.AccessView;
+import dev.confab.internal.api.message.AccessMessages.GrantAdvice;
 import dev.confab.internal.api.message.AccessMessages.PermissionView;
 import dev.confab.internal.api.message.AccessMessages.SealList;
 import dev.confab.internal.api.message.HistoryMessages.LabelsView;
@@ -185,6 +186,12 @@ public final class ClusterClient implements ClusterReader {
 
     public PermissionView permission(String principal, String namespace) {
         return send(ApiRequest.grant("GET", principal, namespace), PermissionView.class);
+    }
+
+    public GrantAdvice advice(String principal, String namespace) {
+        return send(
+                ApiRequest.get("grants/advice").withText("principal", principal).withText("namespace", namespace),
+                GrantAdvice.class);
     }
 
     /** How many namespaces at or below the prefix the user may read. */

@@ -1,6 +1,7 @@
 package dev.confab.internal.api.message;
 
 import dev.confab.access.AccessMode;
+import dev.confab.access.ExactRead;
 import dev.confab.access.Grant;
 import dev.confab.access.Permission;
 import dev.confab.access.Right;
@@ -8,18 +9,19 @@ import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Grants and seals. */
 public interface AccessMessages {
 
-    record CallerView(List<String> principals, List<Grant> grants) {}
+    record CallerView(List<String> principals, List<Grant> grants, List<ExactRead> exactReads) {}
 
     record SealList(List<SealView> prefixes) {}
 
     record SealView(String prefix, String keyId, String publicKey) {}
 
-    record AccessView(AccessMode mode, List<Grant> grants) {}
+    record AccessView(AccessMode mode, List<Grant> grants, List<ExactRead> exactReads) {}
 
     record PermissionView(
             String principal,
@@ -80,4 +82,17 @@ public interface AccessMessages {
 
     /** Without a key id it is or was plaintext. */
     record ResealedValue(String namespace, String key, Optional<String> keyId, Optional<String> note) {}
+
+    /** Why a grant for a principal may never match, and what its revocation would leave. */
+    record GrantAdvice(Optional<String> mismatch, Optional<String> lastAdministrator) {}
+
+    record QuotaList(List<QuotaView> quotas, List<String> warnings) {}
+
+    record QuotaView(String prefix, Map<String, Long> max, Map<String, Long> used) {}
+
+    record QuotaBody(Map<String, Long> max) {}
+
+    record LimitList(List<LimitView> limits) {}
+
+    record LimitView(String limit, long max, Optional<Long> used, boolean changeable) {}
 }

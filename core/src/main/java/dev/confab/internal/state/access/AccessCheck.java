@@ -11,9 +11,11 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.access.Requirements.Requirement;
 import dev.confab.schema.Violation;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +71,25 @@ public record AccessCheck(@Nullable Decision refusal, List<MissingRight> missing
         }
     }
 
+    /** For each thing that the command requires, the first of the caller's groups with which it is allowed. */
+    public static Stream<String> neededGroups(State state, Caller caller, Command command) {
+        Grants grants = Grants.of(state);
+        return new Requirements(state, caller)
+                .of(command).stream()
+                        .distinct()
+                        .flatMap(requirement -> caller.groups().stream()
+                                .filter(group -> isMet(requirement, grants, caller.withGroups(List.of(group))))
+                                .limit(1));
+    }
+
+    private static boolean isMet(Requirement requirement, Grants grants, Caller caller) {
+        Set<MissingRight> missing = new HashSet<>();
+        addIfMissing(requirement, grants, caller, missing);
+        return requirement instanceof Requirements.Admin admin
+                ? grants.allows(caller, admin.namespace(), Right.ADMIN)
+                : missing.isEmpty();
+    }
+
     /** Denies a command that only the leader may send. */
     public static AccessCheck leadersOnly(State state, Caller caller) {
         return denied(state, new MissingRight(caller.principal(), SystemNamespaces.ALL_NAMESPACES, Right.ADMIN));
@@ -88,7 +109,10 @@ public record AccessCheck(@Nullable Decision refusal, List<MissingRight> missing
     private static @Nullable Violation invalidGrant(State state, Command command) {
         if (Command.Checked.unwrapped(command) instanceof Command.Update update) {
             for (Operation operation : update.operations()) {
-                String problem = Grants.isStoredIn(operation.namespace()) ? problem(state, operation) : null;
+                boolean isChecked = state.settings().version() >= Rules.TENANTS
+                        ? SystemNamespaces.isPermissions(operation.namespace())
+                        : Grants.isStoredIn(operation.namespace());
+                String problem = isChecked ? problem(state, operation) : null;
                 if (problem != null) {
                     return new Violation(
                             operation.namespace(), operation.key(), operation.key(), "valid", "not: " + problem);

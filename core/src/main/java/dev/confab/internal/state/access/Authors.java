@@ -19,7 +19,9 @@ public final class Authors {
         if (caller.role() == Caller.Role.LEADER || Grants.of(state).mode() != AccessMode.ENFORCING) {
             return cause;
         }
-        String principal = caller.principal().isEmpty() ? "no certificate" : escaped(caller.principal());
+        String principal = caller.principal().isEmpty()
+                ? "no certificate"
+                : escaped(caller.principal() + (caller.name().isEmpty() ? "" : " [" + caller.name() + "]"));
         boolean isToken = !caller.principal().isEmpty() && !caller.isCertificate();
         String author = isToken && cause.author().equals(cause.node())
                 ? principal

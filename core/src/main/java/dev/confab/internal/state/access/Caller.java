@@ -8,8 +8,9 @@ import java.util.stream.Stream;
  *
  * @param principal a certificate, or the user of a token; empty if nothing is proven, as without TLS
  * @param groups the principals of a token's groups
+ * @param name of a token's user, for people; it proves nothing, and may be empty
  */
-public record Caller(Role role, String principal, List<String> groups) {
+public record Caller(Role role, String principal, List<String> groups, String name) {
 
     /** How many bytes a caller may have in the log. A batch leaves 1 KiB of room. */
     public static final int BYTES_MAX = 1_000;
@@ -39,6 +40,18 @@ public record Caller(Role role, String principal, List<String> groups) {
 
     public Caller {
         groups = List.copyOf(groups);
+    }
+
+    public Caller(Role role, String principal, List<String> groups) {
+        this(role, principal, groups, "");
+    }
+
+    public Caller withGroups(List<String> others) {
+        return new Caller(role, principal, others, name);
+    }
+
+    public Caller named(String other) {
+        return new Caller(role, principal, groups, other);
     }
 
     /** Whether it is a node's certificate, and not a token. */

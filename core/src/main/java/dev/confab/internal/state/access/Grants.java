@@ -1,6 +1,7 @@
 package dev.confab.internal.state.access;
 
 import dev.confab.access.AccessMode;
+import dev.confab.access.ExactRead;
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
 import dev.confab.internal.state.Command;
@@ -9,13 +10,16 @@ import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.quota.Quotas;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +53,45 @@ public final class Grants {
         return update(new Operation.Remove(placeOf(namespace), GrantNames.requirePrincipal(principal)));
     }
 
+    public static Command grant(ExactRead read) {
+        if (GrantNames.requireNamespace(read.namespace()).equals(Grant.EVERYTHING)) {
+            throw new IllegalArgumentException("an exact read must be for one namespace, was for everything");
+        }
+        return update(new Operation.Put(
+                SystemNamespaces.exactReads(read.namespace()),
+                GrantNames.requirePrincipal(read.principal()),
+                Right.READ.name()));
+    }
+
+    /** Adds the exact read to each revocation. The voters do that, so that a revocation by an older release removes both kinds too. */
+    public List<Operation> withExactReadsRevoked(List<Operation> operations) {
+        List<Operation> all = new ArrayList<>(0);
+        for (Operation each : operations) {
+            if (each instanceof Operation.Remove
+                    && SystemNamespaces.isAccess(each.namespace())
+                    && state.settings().version() >= Rules.TENANTS) {
+                all.add(new Operation.Remove(
+                        SystemNamespaces.exactReads(SystemNamespaces.subject(each.namespace())), each.key()));
+            }
+        }
+        return all.isEmpty()
+                ? operations
+                : Stream.concat(all.stream(), operations.stream()).toList();
+    }
+
+    /** Whether it changes nothing but grants, the mode and quotas. */
+    public static boolean changesPermissions(Command command) {
+        if (!(command instanceof Command.Update update)) {
+            return false;
+        }
+        for (Operation operation : update.operations()) {
+            if (!SystemNamespaces.isPermissions(operation.namespace())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     public static Command setMode(AccessMode mode) {
         return update(
                 mode == AccessMode.OFF
@@ -69,13 +112,24 @@ public final class Grants {
     /** Returns what is wrong with a put of a grant or the mode; null if {@link #grant} or {@link #setMode} could have made it. */
     static @Nullable String problemOf(Operation.Put put) {
         try {
-            Command made = SystemNamespaces.isAccess(put.namespace())
-                    ? grant(new Grant(put.key(), SystemNamespaces.subject(put.namespace()), Right.valueOf(put.value())))
-                    : setMode(AccessMode.valueOf(put.value()));
-            return made.equals(update(put)) ? null : "it is no mode";
+            return remade(put).equals(update(put))
+                    ? null
+                    : isStoredIn(put.namespace()) ? "it is no mode" : "it is malformed";
         } catch (IllegalArgumentException e) {
             return "its principal, namespace or value is malformed"; // no message of the JDK: voters must answer alike
         }
+    }
+
+    private static Command remade(Operation.Put put) {
+        String subject = SystemNamespaces.subject(put.namespace());
+        if (SystemNamespaces.isAccess(put.namespace())) {
+            return grant(new Grant(put.key(), subject, Right.valueOf(put.value())));
+        } else if (SystemNamespaces.isExactReads(put.namespace())) {
+            return grant(new ExactRead(put.key(), subject));
+        }
+        return SystemNamespaces.isQuota(put.namespace())
+                ? Quotas.remade(put)
+                : setMode(AccessMode.valueOf(put.value()));
     }
 
     public AccessMode mode() {
@@ -120,15 +174,48 @@ public final class Grants {
                         .isPresent();
     }
 
-    /** Returns the principals that have a grant. Goes through all namespaces. */
+    /** Whether the caller may read that one namespace, by a grant or an exact read. */
+    public boolean mayRead(Caller caller, String namespace) {
+        return allows(caller, namespace, Right.READ)
+                || caller.principals().stream()
+                        .anyMatch(principal -> readersOf(namespace).value(principal) != null);
+    }
+
+    /** Whether the caller takes part in a rollout in those namespaces. */
+    public boolean mayTry(Caller caller, List<String> namespaces) {
+        return namespaces.stream().anyMatch(name -> allows(caller, name, Right.READ))
+                || namespaces.stream().allMatch(name -> mayRead(caller, name));
+    }
+
+    /** Returns all exact reads, sorted by namespace and principal. Goes through the names of all namespaces. */
+    public List<ExactRead> exactReads() {
+        return state.namespaceNames().stream()
+                .filter(SystemNamespaces::isExactReads)
+                .map(SystemNamespaces::subject)
+                .flatMap(name -> readersOf(name).keys().stream().map(principal -> new ExactRead(principal, name)))
+                .toList();
+    }
+
+    /** Returns the principals that have a grant or an exact read. Goes through all namespaces. */
     public Set<String> principals() {
-        Set<String> granted = new HashSet<>();
+        return firstGranted().keySet();
+    }
+
+    /** As {@link #principals}, each with the revision of its oldest one. */
+    public Map<String, Long> firstGranted() {
+        Map<String, Long> granted = new HashMap<>();
         state.forEachNamespace((name, namespace) -> {
-            if (SystemNamespaces.isAccess(name)) {
-                namespace.forEach((principal, right) -> granted.add(principal));
+            if (SystemNamespaces.isAccess(name) || SystemNamespaces.isExactReads(name)) {
+                (SystemNamespaces.isAccess(name) ? namespace : readersOf(SystemNamespaces.subject(name)))
+                        .forEach((principal, right) -> granted.merge(principal, right.revision(), Math::min));
             }
         });
         return granted;
+    }
+
+    private Namespace readersOf(String namespace) {
+        return (state.settings().version() >= Rules.TENANTS ? state : State.EMPTY)
+                .namespace(SystemNamespaces.exactReads(namespace));
     }
 
     private List<Grant> grantsFor(List<String> scopes) {
@@ -142,7 +229,7 @@ public final class Grants {
     }
 
     /** For {@code prod/acme}: everything, {@code prod} and {@code prod/acme}. */
-    private static List<String> scopesOf(String namespace) {
+    public static List<String> scopesOf(String namespace) {
         List<String> scopes = new ArrayList<>(List.of(Grant.EVERYTHING));
         if (!namespace.startsWith(Grant.EVERYTHING)) {
             for (int slash = namespace.indexOf('/');

@@ -6,9 +6,11 @@ import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.CommandKind;
 import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.quota.Quotas;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
@@ -24,7 +26,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What a command requires of a caller other than the leader: the one place that has a rule for each command. Pure. */
-final class Requirements {
+public final class Requirements {
 
     /** How a source's record names the namespace of a file, at the end of its entry. */
     private static final String FILE_NAMESPACE = " namespace=";
@@ -86,7 +88,8 @@ final class Requirements {
                 case LABELS, EXPIRY -> all.add(new InNamespace(subject, Right.WRITE));
                 case SCHEMAS -> all.add(new InNamespace(subject, Right.SCHEMA));
                 case SCHEDULED -> cancelled.add(operation.key());
-                case GRANTS -> all.add(new Admin(subject));
+                case GRANTS, EXACT_READS -> all.add(new Admin(subject));
+                case QUOTAS -> all.add(new Admin(Quotas.above(subject)));
                 case SEALS -> all.add(ofSeal(subject));
                 case ACCESS_MODE -> all.add(new Admin(Grant.EVERYTHING));
                 default -> all.add(new Leader(namespace));
@@ -163,7 +166,7 @@ final class Requirements {
     }
 
     /** The keys of files have a dot. */
-    private static List<String> fileNamespaces(Map<String, ? extends @Nullable String> entries) {
+    public static List<String> fileNamespaces(Map<String, ? extends @Nullable String> entries) {
         List<String> namespaces = new ArrayList<>();
         entries.forEach((key, entry) -> {
             if (entry != null && key.contains(".") && entry.contains(FILE_NAMESPACE)) {
@@ -181,14 +184,17 @@ final class Requirements {
         List<String> namespaces = Rollouts.find(state, control.id())
                 .map(RolloutRecord::namespaces)
                 .orElse(List.of());
-        return control.action() == RolloutAction.ABORT && caller.isCertificate() && !namespaces.isEmpty()
-                ? List.of(new InAny(namespaces, Right.READ))
-                : writing(namespaces);
+        if (control.action() != RolloutAction.ABORT || !caller.isCertificate() || namespaces.isEmpty()) {
+            return writing(namespaces);
+        }
+        return Grants.of(state).mayTry(caller, namespaces) ? List.of() : List.of(new InAny(namespaces, Right.READ));
     }
 
-    private static @Nullable ReservedNamespace openTo(String namespace, CommandKind command) {
+    private @Nullable ReservedNamespace openTo(String namespace, CommandKind command) {
         return ReservedNamespace.of(namespace)
                 .filter(reserved -> reserved.isOpenTo(command))
+                .filter(reserved ->
+                        state.settings().version() >= Rules.TENANTS || !SystemNamespaces.isOfTenants(namespace))
                 .orElse(null);
     }
 

@@ -20,6 +20,9 @@ enum ReservedNamespace {
     // Not by an assignment, so no rollback brings a grant back; not by a schedule, so none is given after its giver
     // lost the right.
     GRANTS(SystemNamespaces.access(""), CommandKind.UPDATE),
+    EXACT_READS(SystemNamespaces.exactReads(""), CommandKind.UPDATE),
+    QUOTAS(SystemNamespaces.quota(""), CommandKind.UPDATE),
+    QUOTA_USE(SystemNamespaces.quotaUse("")),
     ACCESS_MODE(SystemNamespaces.ACCESS_MODE, CommandKind.UPDATE),
     SEALS(SystemNamespaces.sealRecord(""), CommandKind.UPDATE),
     ROLLOUTS(SystemNamespaces.ROLLOUTS),

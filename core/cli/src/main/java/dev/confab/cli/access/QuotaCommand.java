@@ -1,0 +1,99 @@
+package dev.confab.cli.access;
+
+import dev.confab.cli.ConfabCommand;
+import dev.confab.cli.Report;
+import dev.confab.cli.Table;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.write.WriteOptions;
+import dev.confab.internal.api.message.AccessMessages.QuotaBody;
+import dev.confab.internal.api.message.AccessMessages.QuotaList;
+import dev.confab.internal.api.message.WriteMessages.WriteView;
+import dev.confab.internal.json.Json;
+import dev.confab.settings.ByteSize;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        description = "Lists the quotas and their use. Sets and removes them.",
+        subcommands = {QuotaCommand.SetQuota.class, QuotaCommand.RemoveQuota.class},
+        footer = {"", "Example:", "  confab quota"})
+public final class QuotaCommand extends PermissionCommand {
+
+    @Override
+    protected boolean isWriting() {
+        return false;
+    }
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        QuotaList list = list(cluster, program());
+        Table table = new Table("PREFIX", "OF", "USED", "MAX");
+        list.quotas()
+                .forEach(quota -> quota.max()
+                        .forEach((name, max) -> table.row(
+                                quota.prefix(),
+                                name,
+                                LimitsCommand.use(quota.used().getOrDefault(name, 0L), max),
+                                max)));
+        return Report.done(table.toString(), Json.copyOf(list));
+    }
+
+    /** Warns if they promise more than the cluster has. */
+    static QuotaList list(ClusterClient cluster, ConfabCommand program) {
+        QuotaList list = cluster.send(ApiRequest.get("quotas"), QuotaList.class);
+        list.warnings().forEach(program::warn);
+        return list;
+    }
+
+    static ApiRequest set(String prefix, Map<String, Long> max) {
+        return ApiRequest.inNamespace("PATCH", "quotas", prefix).withBody(new QuotaBody(max));
+    }
+
+    @Command(
+            name = "set",
+            description = "Changes bounds of a prefix's quota; a new one begins as the standard.",
+            footer = {"", "Example:", "  confab quota set prod/acme namespaces=1000 daily-bytes=8MiB"})
+    static final class SetQuota extends PermissionCommand {
+
+        @Parameters(index = "0", paramLabel = "PREFIX")
+        private String prefix = "";
+
+        @Parameters(
+                index = "1..*",
+                paramLabel = "NAME=MAX",
+                description = "namespaces, bytes, pending, rollouts, labels, grants or daily-bytes.")
+        private Map<String, String> bounds = new LinkedHashMap<>();
+
+        @Mixin
+        private WriteOptions writeOptions = new WriteOptions();
+
+        @Override
+        protected Report run(ClusterClient cluster) {
+            Map<String, Long> max = new LinkedHashMap<>();
+            bounds.forEach((name, text) -> max.put(name, ByteSize.parse(text).bytes()));
+            Report report = Report.of(cluster.send(writeOptions.addTo(set(prefix, max)), WriteView.class));
+            return report.with(
+                    "", Json.object("warnings", list(cluster, program()).warnings()));
+        }
+    }
+
+    @Command(name = "remove", description = "Removes the quota of a prefix.")
+    static final class RemoveQuota extends PermissionCommand {
+
+        @Parameters(paramLabel = "PREFIX")
+        private String prefix = "";
+
+        @Mixin
+        private WriteOptions writeOptions = new WriteOptions();
+
+        @Override
+        protected Report run(ClusterClient cluster) {
+            return Report.of(cluster.send(
+                    writeOptions.addTo(ApiRequest.inNamespace("DELETE", "quotas", prefix)), WriteView.class));
+        }
+    }
+}

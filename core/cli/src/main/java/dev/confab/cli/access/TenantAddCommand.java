@@ -1,0 +1,159 @@
+package dev.confab.cli.access;
+
+import dev.confab.LayeredMap;
+import dev.confab.access.AccessMode;
+import dev.confab.access.ExactRead;
+import dev.confab.access.Grant;
+import dev.confab.access.Quota;
+import dev.confab.access.Right;
+import dev.confab.cli.RefusedException;
+import dev.confab.cli.Report;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.write.Approval;
+import dev.confab.cli.write.WriteOptions;
+import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.AccessMessages.SealBody;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.text.Escapes;
+import dev.confab.internal.write.ClientSealing;
+import dev.confab.sealing.PublicSealKey;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "add",
+        description =
+                "Shows and then makes a tenant's quota, seal and grants. It lowers nothing, and is safe to repeat.",
+        footer = {
+            "",
+            "Example:",
+            "  confab tenant add prod/acme --admin group:acme-ops --reader cert:orders --public-key acme.pub"
+        })
+final class TenantAddCommand extends PermissionCommand {
+
+    @Parameters(paramLabel = "PREFIX")
+    private String prefix = "";
+
+    @Option(
+            names = "--admin",
+            required = true,
+            paramLabel = "PRINCIPAL",
+            description = "Gets ADMIN there, and reads the lower layers; may be repeated.")
+    private List<String> administrators = List.of();
+
+    @Option(
+            names = "--reader",
+            paramLabel = "PRINCIPAL",
+            description = "Likewise with READ, as the tenant's applications need it.")
+    private List<String> readers = List.of();
+
+    @Option(names = "--public-key", paramLabel = "PEM", description = "Seal the prefix to this key, for good.")
+    private @Nullable Path publicKey;
+
+    @Mixin
+    private Approval approval = new Approval();
+
+    @Mixin
+    private WriteOptions writeOptions = new WriteOptions();
+
+    /** By what they do. The bounds come before the rights. */
+    private final Map<String, ApiRequest> steps = new LinkedHashMap<>();
+
+    @Override
+    protected boolean isDecrypting() {
+        return false;
+    }
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        ClientSealing.requirePrefix(prefix);
+        steps.put(
+                "give " + prefix + " the standard quota, unless it has one: " + Quota.standard(),
+                QuotaCommand.set(prefix, Map.of()));
+        if (publicKey != null) {
+            addSeal(cluster, PublicSealKey.pem(publicKey));
+        }
+        administrators.forEach(principal -> addGrants(cluster, principal, Right.ADMIN));
+        readers.stream()
+                .filter(principal -> !administrators.contains(principal))
+                .forEach(principal -> addGrants(cluster, principal, Right.READ));
+        steps.keySet().forEach(step -> program().complain(Escapes.line(step)));
+        approval.confirm(program().console(), "this sets up the tenant " + Escapes.line(prefix), "Do that?");
+
+        steps.forEach((step, write) -> make(cluster, step, write));
+        if (cluster.access().mode() != AccessMode.ENFORCING) {
+            program().warn("tenants are not kept apart until: confab access enforce");
+        }
+        return Report.done(
+                Escapes.line(prefix) + " is set up\n",
+                Json.object(
+                        "prefix",
+                        prefix,
+                        "steps",
+                        steps.keySet(),
+                        "warnings",
+                        QuotaCommand.list(cluster, program()).warnings()));
+    }
+
+    /** An existing prefix may have readers without the key, of which only {@code sealing set} warns. */
+    private void addSeal(ClusterClient cluster, PublicSealKey key) {
+        Optional<PublicSealKey> present = cluster.sealKey(prefix);
+        if (present.equals(Optional.of(key))) {
+            return;
+        } else if (present.isPresent() || cluster.seals().containsValue(key) || cluster.countNamespaces(prefix) > 0) {
+            throw new RefusedException(
+                    List.of(
+                            "--public-key needs a new prefix and a key of its own; nothing was written. Leave it out, and see confab sealing set"));
+        }
+        steps.put(
+                "seal " + prefix + " for good to the key " + key.id(),
+                ApiRequest.inNamespace("PUT", "sealing", prefix)
+                        .withBody(new SealBody(Base64.getEncoder().encodeToString(key.toRaw()))));
+    }
+
+    private void addGrants(ClusterClient cluster, String principal, Right right) {
+        cluster.advice(principal, prefix).mismatch().ifPresent(program()::warn);
+        if (cluster.permission(principal, prefix)
+                .right()
+                .filter(has -> has.includes(right))
+                .isEmpty()) {
+            steps.put(
+                    "grant " + new Grant(principal, prefix, right),
+                    ApiRequest.grant("PUT", principal, prefix).with("right", right));
+        }
+        Stream<String> parents = IntStream.range(0, prefix.length())
+                .filter(end -> prefix.charAt(end) == '/')
+                .mapToObj(end -> prefix.substring(0, end));
+        for (String layer : Stream.concat(parents, Stream.of(LayeredMap.GLOBAL)).toList()) {
+            cluster.permission(principal, layer); // denied now rather than half way
+            steps.put(
+                    "grant " + new ExactRead(principal, layer),
+                    ApiRequest.grant("PUT", principal, layer)
+                            .with("right", Right.READ)
+                            .with("exact", true));
+        }
+    }
+
+    private void make(ClusterClient cluster, String step, ApiRequest write) {
+        try {
+            cluster.exchange(writeOptions.addTo(write));
+        } catch (Problem e) {
+            program()
+                    .complain(Escapes.line(
+                            "stopped at: " + step + "; the steps before it are made, and the command can be repeated"));
+            throw e;
+        }
+    }
+}

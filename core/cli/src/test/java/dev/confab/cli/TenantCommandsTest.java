@@ -1,0 +1,179 @@
+package dev.confab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.confab.Author;
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
+import dev.confab.access.Credential;
+import dev.confab.access.Right;
+import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.fixtures.FreePorts;
+import dev.confab.http.HttpApi;
+import dev.confab.model.Outcome;
+import dev.confab.testing.TestAuthority;
+import dev.confab.testing.TestIssuer;
+import dev.confab.testing.TestSealKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two tenants that have only tokens and a URL, set up by an administrator who has no more. */
+@Tag("cluster")
+final class TenantCommandsTest {
+
+    @TempDir
+    static Path home;
+
+    private static TestIssuer issuer;
+    private static Confab voter;
+    private static String api;
+
+    @BeforeAll
+    static void start() {
+        issuer = new TestIssuer(home);
+        api = FreePorts.address();
+        voter = Confab.start(ConfabOptions.builder()
+                        .tls(TestAuthority.tls("voter").voters("voter"))
+                        .tokens(issuer.options().nameClaim("email"))
+                        .httpApi(HttpApi.on(api))
+                        .build())
+                .awaitReady(ShopCluster.PATIENCE);
+        assertThat(run("root", "access whoami").out())
+                .as("before grants are enforced")
+                .startsWith("user:root");
+        voter.access().grant("user:root", "*", Right.ADMIN).join();
+        voter.access().enforce().join();
+        voter.map("prod").put("level", "info").join();
+        for (String tenant : List.of("acme", "globex")) {
+            done("root", "tenant add prod/" + tenant + " --yes --admin user:" + tenant);
+            done(tenant, "put prod/" + tenant + "/orders owner " + tenant);
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        voter.close();
+    }
+
+    @Test
+    void shouldShowATenantTheSharedLayerAndNothingOfTheOther() {
+        assertThat(done("acme", "explain prod/acme/orders").out()).contains("info", "acme");
+        assertThat(done("acme", "history prod/acme/orders").out()).contains("user:acme [acme@acme.example]");
+        for (String command : List.of("get", "find owner", "access", "quota")) {
+            assertThat(done("acme", command).out()).contains("acme").doesNotContain("globex");
+        }
+        assertThat(done("acme", "history -n 1000").out()).doesNotContain("globex", "quota-use");
+        assertThat(run("acme", "quota set prod/acme bytes=1GB").err()).contains("needs ADMIN on prod");
+    }
+
+    @Test
+    void shouldAdviseAReadThatOpensNoOtherTenant() {
+        done("acme", "access grant user:bob prod/acme READ");
+
+        done("root", run("bob", "explain prod/acme/orders").err().replaceAll("(?s).*with: confab ", ""));
+
+        done("bob", "explain prod/acme/orders");
+        assertThat(run("bob", "get prod/globex/orders").exitCode()).isOne();
+        done("root", "access revoke user:bob prod");
+        assertThat(run("bob", "get prod").exitCode()).isOne();
+    }
+
+    @Test
+    void shouldCountAWriteThatTheApiDenies() {
+        assertThat(run("acme", "put prod/globex/orders owner me").exitCode()).isOne();
+
+        await().atMost(ShopCluster.PATIENCE)
+                .untilAsserted(() -> assertThat(done("root", "access denials").out())
+                        .containsPattern("user:acme +prod/globex/orders +WRITE"));
+    }
+
+    @Test
+    void shouldTakeNoRightAwayByGrantsToManyGroups() {
+        String[] groups =
+                IntStream.range(0, 40).mapToObj(i -> new UUID(0, i).toString()).toArray(String[]::new);
+        Author user = voter.as(Credential.jwt(issuer.token("member", groups)));
+        voter.access().grant("group:" + groups[38], "old", Right.WRITE).join();
+        IntStream.range(0, 38)
+                .forEach(i -> voter.access()
+                        .grant("group:" + groups[i], "prod/acme/" + i, Right.READ)
+                        .join());
+        voter.access().grant("group:" + groups[39], "new", Right.ADMIN).join();
+
+        assertThat(user.map("old").put("in-parts", "x".repeat(200_000)).join()).isInstanceOf(Outcome.Committed.class);
+        assertThat(user.access().grant("user:a", "new", Right.READ).join()).isInstanceOf(Outcome.Committed.class);
+    }
+
+    @Test
+    void shouldWarnOfAGrantThatCannotMatchAndBeforeTheLastAdministratorGoes() {
+        assertThat(done("root", "access grant user:repo:acme/* other READ").err())
+                .contains("no wildcard");
+        assertThat(done("root", "access grant user@gitlab:a other READ").err())
+                .contains("can never match", "user:NAME");
+
+        Ended declined =
+                ShopCluster.run("n\n", true, environment("root"), "access", "revoke", "user:root", "--everything");
+
+        assertThat(declined.err()).contains("the last ADMIN", "nothing was written");
+    }
+
+    @Test
+    void shouldChangeQuotasAndLimits() {
+        assertThat(done("root", "quota set tight pending=0 namespaces=20000").err())
+                .contains("namespaces add up to");
+        assertThat(run("root", "put tight k v --for 1h").err()).contains("the quota of tight on pending allows 0");
+        assertThat(done("root", "limits set namespaces 30000").err()).doesNotContain("add up to");
+        assertThat(done("root", "limits").out()).containsPattern("NAMESPACES .* 30000");
+        done("root", "quota remove tight");
+        done("root", "put tight k v --for 1h");
+    }
+
+    @Test
+    void shouldLetASealedTenantRotateItsKey() throws IOException {
+        TestSealKey first = TestSealKey.generate();
+        TestSealKey second = TestSealKey.generate();
+        Files.writeString(home.resolve("first.pub"), first.publicPem());
+        Files.writeString(home.resolve("second.pub"), second.publicPem());
+        String add = "tenant add prod/initech --admin user:initech --public-key ~/first.pub";
+        assertThat(run("root", add).err()).contains("seal prod/initech", "READ on exactly prod", "nothing was written");
+        done("root", add + " --yes");
+        done("initech", "put prod/initech password s3cret");
+        done("root", add + " --yes");
+
+        done("initech", "sealing set prod/initech ~/second.pub --yes");
+        done(
+                "initech",
+                "sealing reseal prod/initech --yes --key-file " + first.writePrivate(home.resolve("first.key")));
+
+        assertThat(done(
+                                "initech",
+                                "get prod/initech password --key-file "
+                                        + second.writePrivate(home.resolve("second.key")))
+                        .out())
+                .isEqualTo("s3cret\n");
+    }
+
+    private static Ended done(String user, String line) {
+        Ended ended = run(user, line);
+        assertThat(ended.exitCode()).as("%s: %s", line, ended.err()).isZero();
+        return ended;
+    }
+
+    private static Ended run(String user, String line) {
+        return new GitRepository(home, environment(user)).run(line);
+    }
+
+    private static Map<String, String> environment(String user) {
+        return Map.of("CONFAB_URL", "http://" + api, "CONFAB_TOKEN", issuer.token(user), "HOME", home.toString());
+    }
+}

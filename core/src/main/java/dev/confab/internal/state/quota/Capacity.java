@@ -1,0 +1,107 @@
+package dev.confab.internal.state.quota;
+
+import dev.confab.access.Quota.Resource;
+import dev.confab.internal.state.Limits;
+import dev.confab.internal.state.Rules;
+import dev.confab.internal.state.ScheduleIndex;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.model.Limit;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/** How much of the cluster's limits is used, and how much is promised by quotas. Pure. */
+public final class Capacity {
+
+    private static final int REPORTED_PERCENT = 80;
+
+    private Capacity() {}
+
+    /** What counts against {@link Limit#NAMESPACES}. */
+    public static long namespaces(State state) {
+        return state.namespaceCount() - emptied(state);
+    }
+
+    /** What counts against {@link Limit#STORE_BYTES}. */
+    public static long bytes(State state) {
+        return state.bytes() + (emptied(state) * Census.EMPTIED_BYTES);
+    }
+
+    /** The use of the limits that fill up; of those on a namespace, that of the largest. Goes through all namespaces. */
+    public static Map<Limit, Long> use(State state) {
+        Map<Limit, Long> use = new EnumMap<>(Map.of(
+                Limit.NAMESPACES,
+                namespaces(state),
+                Limit.STORE_BYTES,
+                bytes(state),
+                Limit.PENDING,
+                ScheduleIndex.size(state)));
+        state.forEachNamespace((name, namespace) -> {
+            use.merge(Limit.NAMESPACE_KEYS, (long) namespace.size(), Math::max);
+            use.merge(Limit.NAMESPACE_BYTES, namespace.bytes(), Math::max);
+        });
+        return use;
+    }
+
+    /** Names the limits that are nearly used up. */
+    public static Optional<String> problem(State state) {
+        Limits limits = state.settings().limits();
+        return use(state).entrySet().stream()
+                .filter(used -> used.getValue() * 100 >= limits.max(used.getKey()) * REPORTED_PERCENT)
+                .map(used -> "the limit " + used.getKey() + " is nearly used up (" + used.getValue() + " of "
+                        + limits.max(used.getKey()) + ")")
+                .reduce((first, next) -> first + ", " + next)
+                .map(text -> text + ": remove what is not needed, or see confab limits"
+                        + (state.settings().version() < Rules.TENANTS
+                                ? "; emptied namespaces count until confab upgrade-rules"
+                                : ""));
+    }
+
+    /** A sentence for each thing of which the quotas together promise more than there is, beside what lies under none of them. */
+    public static List<String> overbooked(State state, long historyBytes) {
+        Census census = state.census();
+        List<String> outermost = census.quotas().keySet().stream()
+                .filter(prefix -> census.owners(List.of(prefix)).size() == 1)
+                .toList();
+        ToLongFunction<Resource> promised = resource -> outermost.stream()
+                .mapToLong(prefix -> census.quota(prefix).max(resource))
+                .sum();
+        Limits limits = state.settings().limits();
+        Map<Resource, Long> free = new EnumMap<>(Resource.class);
+        free.put(Resource.NAMESPACES, limits.max(Limit.NAMESPACES) - namespaces(state));
+        free.put(Resource.BYTES, limits.max(Limit.STORE_BYTES) - bytes(state));
+        free.put(Resource.PENDING, limits.max(Limit.PENDING) - ScheduleIndex.size(state));
+        free.put(
+                Resource.ROLLOUTS,
+                (long) Rollouts.OPEN_MAX
+                        - state.namespace(SystemNamespaces.ROLLOUTS).size());
+        List<String> found = new ArrayList<>();
+        free.forEach((resource, left) -> {
+            long room = left
+                    + outermost.stream()
+                            .mapToLong(prefix -> census.stored(prefix, resource))
+                            .sum();
+            if (promised.applyAsLong(resource) > room) {
+                found.add("the quotas on " + resource + " add up to " + promised.applyAsLong(resource)
+                        + ", but the cluster has room for " + room
+                        + ", so tenants can take it from each other; lower them, or see confab limits");
+            }
+        });
+        long oneDay = (2 * promised.applyAsLong(Resource.DAILY_BYTES)) + (3 * promised.applyAsLong(Resource.BYTES));
+        if (oneDay > historyBytes) {
+            found.add("these quotas guarantee one day of history only with a history.size of " + oneDay
+                    + " bytes, and this node has " + historyBytes
+                    + "; raise it on all nodes, or lower the quotas on bytes and daily-bytes");
+        }
+        return found;
+    }
+
+    private static long emptied(State state) {
+        return state.settings().version() >= Rules.TENANTS ? state.census().emptied() : 0;
+    }
+}
