@@ -14,7 +14,7 @@ public final class Quota {
     public enum Resource {
         /** Those with keys. The schema, labels, grants and other records of a namespace each count as one more. */
         NAMESPACES(400),
-        /** Of keys and values. Each namespace counts as at least 1 KiB, also after its last key is removed. */
+        /** Of keys and values, and 512 more for each key. Each namespace counts as at least 1 KiB, also after its last key is removed. */
         BYTES(4 << 20),
         /** Temporary values and scheduled changes. */
         PENDING(200),

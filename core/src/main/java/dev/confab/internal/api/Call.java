@@ -19,6 +19,7 @@ import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Tokens;
 import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.Token;
+import dev.confab.rollout.RolloutStatus;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
@@ -186,6 +187,12 @@ final class Call {
     /** Whether it may also read all below it, as an exact read does not allow. */
     boolean mayReadBelow(String namespace) {
         return mayRead(namespace + "/");
+    }
+
+    /** An exact read counts for a rollout only if the caller may read all its namespaces. */
+    boolean maySee(RolloutStatus rollout) {
+        return rollout.namespaces().stream().anyMatch(this::mayReadBelow)
+                || rollout.namespaces().stream().allMatch(this::mayRead);
     }
 
     String requireReadable(String namespace) {

@@ -25,7 +25,8 @@ import java.util.Set;
 /** Reads the past as it is stored. */
 final class HistoryOperations {
 
-    private static final Set<String> PERMISSIONS = Set.of("grant", "exact-read", "quota");
+    private static final Set<String> BEYOND_EXACT_READ =
+            Set.of("grant", "exact-read", "quota", "candidate", "rollout-note");
 
     private HistoryOperations() {}
 
@@ -88,12 +89,12 @@ final class HistoryOperations {
         return new AuditView(commits, pager.next());
     }
 
-    /** Scheduled changes and rollouts have no namespace in the audit, since they may concern several. The grants on a shared layer name all tenants. */
+    /** Scheduled changes and rollouts have no namespace in the audit, since they may concern several. The grants and rollouts of a shared layer may concern other tenants. */
     static boolean mayRead(Call call, AuditChange change) {
         if (change.namespace().isEmpty() || SystemNamespaces.isReserved(change.namespace())) {
             return call.mayRead(Grant.EVERYTHING);
         }
-        return PERMISSIONS.contains(change.what())
+        return BEYOND_EXACT_READ.contains(change.what())
                 ? call.mayReadBelow(change.namespace())
                 : call.mayRead(change.namespace());
     }

@@ -58,9 +58,7 @@ final class RolloutOperations {
         } while (Rollouts.differ(before, call.state()));
         return new RolloutList(
                 statuses.stream()
-                        .filter(rollout -> (rollout.phase().isOpen() || !onlyOpen)
-                                && (rollout.namespaces().stream().anyMatch(call::mayReadBelow)
-                                        || rollout.namespaces().stream().allMatch(call::mayRead)))
+                        .filter(rollout -> (rollout.phase().isOpen() || !onlyOpen) && call.maySee(rollout))
                         .map(rollout -> view(call, rollout))
                         .toList(),
                 withDigests ? Optional.of(aborted(call)) : Optional.empty());

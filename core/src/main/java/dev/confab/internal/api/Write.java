@@ -255,6 +255,7 @@ final class Write {
         }
         return concerned.stream()
                 .filter(which)
+                .filter(call::maySee)
                 .map(rollout -> Views.notice(call, rollout))
                 .toList();
     }

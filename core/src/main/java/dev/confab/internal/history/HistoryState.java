@@ -37,7 +37,8 @@ final class HistoryState {
     HistoryState(PeerId node, HistoryOptions options, State initial, boolean isOnDisk) {
         this.node = node;
         this.index = new HistoryIndex(options, isOnDisk);
-        this.labelSnapshots = new LabelSnapshots(node, options.bytesMax());
+        this.labelSnapshots = new LabelSnapshots(
+                node, options.bytesMax(), namespace -> latest().census().tenantOf(namespace));
         this.latest = initial;
         beginAtLatest();
     }

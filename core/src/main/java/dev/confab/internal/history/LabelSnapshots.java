@@ -19,6 +19,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /**
  * The labelled revisions that this node keeps: each is copied whole when it hears of the label, while the history still leads there,
@@ -46,9 +47,9 @@ final class LabelSnapshots {
         }
     }
 
-    LabelSnapshots(PeerId node, long bytesMax) {
+    LabelSnapshots(PeerId node, long bytesMax, UnaryOperator<String> tenantOf) {
         this.node = node;
-        this.copies = new StoredLabelSnapshots(node, bytesMax);
+        this.copies = new StoredLabelSnapshots(node, bytesMax, tenantOf);
     }
 
     StoredLabelSnapshots copies() {

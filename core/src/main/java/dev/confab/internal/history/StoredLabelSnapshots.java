@@ -5,6 +5,7 @@ import dev.confab.internal.history.LabelSnapshot.Place;
 import dev.confab.internal.text.Log;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -12,11 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The copies of labelled revisions, within a bound: past it the oldest goes. What went is remembered, or the next change would have it
+ * The copies of labelled revisions, within a bound: past it the oldest of the tenant with the most bytes goes. What went is remembered, or the next change would have it
  * copied only to go again. Confined to the history's lock.
  */
 final class StoredLabelSnapshots {
@@ -25,6 +28,7 @@ final class StoredLabelSnapshots {
 
     private final PeerId node;
     private final long bytesMax;
+    private final UnaryOperator<String> tenantOf;
     private final Map<String, Map<Long, Copy>> byNamespace = new HashMap<>();
     private final NavigableSet<Place> oldestFirst =
             new TreeSet<>(Comparator.comparingLong(Place::revision).thenComparing(Place::namespace));
@@ -45,7 +49,8 @@ final class StoredLabelSnapshots {
         }
     }
 
-    StoredLabelSnapshots(PeerId node, long bytesMax) {
+    StoredLabelSnapshots(PeerId node, long bytesMax, UnaryOperator<String> tenantOf) {
+        this.tenantOf = tenantOf;
         this.node = node;
         this.bytesMax = bytesMax;
     }
@@ -78,7 +83,17 @@ final class StoredLabelSnapshots {
     }
 
     private void dropOldest() {
-        Place oldest = oldestFirst.first();
+        Map<String, Long> bytesByTenant = new TreeMap<>();
+        byNamespace.forEach((name, copies) -> bytesByTenant.merge(
+                tenantOf.apply(name),
+                copies.values().stream().mapToLong(Copy::bytes).sum(),
+                Long::sum));
+        String largest = Collections.max(bytesByTenant.entrySet(), Map.Entry.comparingByValue())
+                .getKey();
+        Place oldest = oldestFirst.stream()
+                .filter(place -> tenantOf.apply(place.namespace()).equals(largest))
+                .findFirst()
+                .orElseThrow();
         long notedAt = of(oldest.namespace()).get(oldest.revision()).notedAt();
         remove(oldest);
         put(oldest, new Copy(null, null, notedAt, 0));

@@ -112,8 +112,14 @@ final class Evaluation {
         if (check == null) {
             return applied;
         }
-        Decision refused =
-                isByAdministrator || QuotaCheck.alwaysPasses(command, attempt) ? null : check.refusal(knowsTheDay);
+        Decision refused = isByAdministrator ? null : check.refusal(knowsTheDay);
+        if (refused != null && QuotaCheck.alwaysPasses(command, attempt)) {
+            refused = null;
+            if (command instanceof Command.Update
+                    || command instanceof Command.Assign) { // or reasons could fill the history
+                cause = new Cause(cause.author(), cause.node(), NameRules.abbreviated(cause.reason()));
+            }
+        }
         List<Change> records = check.records();
         return refused != null || records.isEmpty() ? unless(refused, applied) : extended(applied, records);
     }
@@ -354,6 +360,9 @@ final class Evaluation {
         Decision refused = conditionsFail(schedule.conditions());
         if (refused == null) {
             refused = limits.scheduleTooLarge(schedule, time);
+        }
+        if (refused == null) {
+            refused = QuotaCheck.unownable(before, schedule);
         }
         if (refused != null) {
             return Applied.of(refused);

@@ -124,6 +124,9 @@ final class LimitChecks {
     }
 
     private @Nullable Decision namespaceTooLarge(State after, String name) {
+        if (hasTenants() && name.equals(SystemNamespaces.SCHEDULED)) {
+            return null; // all tenants share it; PENDING and STORE_BYTES bound it
+        }
         Namespace old = before.namespace(name);
         Namespace grown = after.namespace(name);
         Decision refused =

@@ -55,7 +55,10 @@ public final class SystemNamespaces {
 
     private static final String EXACT_READS = PREFIX + "exact-reads/";
     private static final String QUOTAS = PREFIX + "quotas/";
-    private static final String QUOTA_USE = PREFIX + "quota-use/";
+
+    /** By prefix, how much it has written today. Its subject is empty, so that nodes of 0.3.0 take it for no tenant's. */
+    public static final String QUOTA_USE = PREFIX + "quota-use/";
+
     private static final String SEALED = PREFIX + "sealed/";
 
     private SystemNamespaces() {}
@@ -95,11 +98,6 @@ public final class SystemNamespaces {
 
     public static boolean isQuota(String namespace) {
         return namespace.startsWith(QUOTAS);
-    }
-
-    /** Holds how much that prefix has written today. */
-    public static String quotaUse(String name) {
-        return QUOTA_USE + name;
     }
 
     public static boolean isQuotaUse(String namespace) {

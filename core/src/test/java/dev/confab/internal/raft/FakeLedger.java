@@ -4,7 +4,9 @@ import dev.confab.access.Denial;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.state.access.MissingRight;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -107,4 +109,7 @@ public class FakeLedger implements Ledger {
 
     @Override
     public void close() {}
+
+    @Override
+    public void countDenial(MissingRight missing, Instant time) {}
 }

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -176,6 +177,31 @@ final class TenantsTest {
     }
 
     @Test
+    void shouldLetNoRecordEscapeItsTenantsQuotaOrUseAnothers() {
+        List.of("prod/greedy", "prod/quiet").forEach(prefix -> commit(ROOT, Quotas.set(prefix, SMALL)));
+        Map<Resource, Long> quiet = Census.use(state(), "prod/quiet", now);
+        Function<Operation, Command> later =
+                operation -> new Command.Schedule(List.of(), List.of(operation), now.plusSeconds(60));
+
+        commit(
+                GREEDY,
+                Command.Assign.of(
+                        SystemNamespaces.source("prod/quiet/a"),
+                        ImportMode.REPLACE,
+                        Map.of("a.yml", "1 namespace=prod/greedy/a")));
+        commit(GREEDY, later.apply(new Operation.Put("prod/greedy/a", "k", "v")));
+        String id = ScheduleIndex.pending(state()).get(0).id();
+        commit(GREEDY, later.apply(new Operation.Remove(SystemNamespaces.expiry("prod/greedy/a"), "k")));
+
+        assertThat(send(GREEDY, later.apply(new Operation.Remove(SystemNamespaces.SCHEDULED, id))))
+                .isInstanceOf(Decision.Refused.class);
+        assertThat(Census.use(state(), "prod/greedy", now)).containsEntry(Resource.PENDING, 2L);
+        assertThat(Census.use(state(), "prod/quiet", now)).isEqualTo(quiet);
+        commit(ROOT, Quotas.set("prod/greedy", null));
+        assertThat(state().namespace(SystemNamespaces.QUOTA_USE).keys()).isEmpty();
+    }
+
+    @Test
     void shouldSayIfTheQuotasPromiseTooMuch() {
         commit(ROOT, Quotas.set("prod/greedy", Quota.standard().with(Resource.ROLLOUTS, 101)));
 
@@ -225,7 +251,7 @@ final class TenantsTest {
         assertThat(state().namespace(".confab/quotas/a").value("quota"))
                 .isEqualTo(
                         "namespaces=400 bytes=4194304 pending=200 rollouts=5 labels=200 grants=200 daily-bytes=3145728");
-        assertThat(state().namespace(".confab/quota-use/a").value("written")).isEqualTo("20779 478");
+        assertThat(state().namespace(".confab/quota-use/").value("a")).isEqualTo("20779 478");
         assertThat(RolloutNotes.digest("k", "v")).isEqualTo("369b8b4a8c103df1");
         assertThat(CallerCodec.encode(Caller.ofToken("u", List.of()).named("n")))
                 .containsExactly(5, 1, 'u', 0, 1, 'n');

@@ -160,6 +160,9 @@ public final class Requirements {
     private List<Requirement> ofSource(Assignment assignment) {
         String name = SystemNamespaces.subject(assignment.namespace());
         List<Requirement> all = writing(fileNamespaces(assignment.values()));
+        if (all.isEmpty() && !state.census().quotas().isEmpty()) { // a record without files uses the quota of its name
+            all.addAll(writing(List.of(name)));
+        }
         fileNamespaces(state.namespace(assignment.namespace()).toMap())
                 .forEach(before -> all.add(new InAny(List.of(before, name), Right.WRITE)));
         return all.isEmpty() ? writing(List.of(name)) : all;

@@ -22,7 +22,7 @@ enum ReservedNamespace {
     GRANTS(SystemNamespaces.access(""), CommandKind.UPDATE),
     EXACT_READS(SystemNamespaces.exactReads(""), CommandKind.UPDATE),
     QUOTAS(SystemNamespaces.quota(""), CommandKind.UPDATE),
-    QUOTA_USE(SystemNamespaces.quotaUse("")),
+    QUOTA_USE(SystemNamespaces.QUOTA_USE),
     ACCESS_MODE(SystemNamespaces.ACCESS_MODE, CommandKind.UPDATE),
     SEALS(SystemNamespaces.sealRecord(""), CommandKind.UPDATE),
     ROLLOUTS(SystemNamespaces.ROLLOUTS),

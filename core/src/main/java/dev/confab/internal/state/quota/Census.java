@@ -30,6 +30,9 @@ public final class Census {
     /** What a namespace without keys counts as. It keeps its versions, for compare-and-set and for older followers. */
     public static final int EMPTIED_BYTES = 1024;
 
+    /** What a quota adds for each key: its removal always passes, and takes room in the history. */
+    private static final long KEY_BYTES = 512;
+
     private final SortedMap<String, Quota> quotas;
     private PersistentMap<long[]> stored;
     private long emptied;
@@ -76,7 +79,7 @@ public final class Census {
         return quotas;
     }
 
-    /** How many namespaces have had keys, and have none now. */
+    /** How many namespaces have had keys, and have none now or only notes on rollouts. */
     public long emptied() {
         return emptied;
     }
@@ -102,6 +105,14 @@ public final class Census {
         return amounts == null ? 0 : amounts[resource.ordinal()];
     }
 
+    /** The outermost prefix with a quota that covers that namespace; empty if there is none. */
+    public String tenantOf(String namespace) {
+        return Grants.scopesOf(namespace).stream()
+                .filter(quotas::containsKey)
+                .findFirst()
+                .orElse("");
+    }
+
     /** The prefixes with a quota that cover one of those namespaces. */
     Set<String> owners(Collection<String> namespaces) {
         return namespaces.stream()
@@ -115,13 +126,14 @@ public final class Census {
         if (namespace.revision() == 0) {
             return;
         }
-        emptied += namespace.size() == 0 ? sign : 0;
+        boolean counts = namespace.size() > 0 && !SystemNamespaces.isRolloutNotes(name); // nobody can remove notes
+        emptied += counts ? 0 : sign;
         if (quotas.isEmpty() || Subjects.isShared(name)) {
             return;
         }
         Set<String> owners = owners(Subjects.of(state, name));
-        add(owners, Resource.NAMESPACES, namespace.size() > 0 ? sign : 0);
-        add(owners, Resource.BYTES, sign * Math.max(EMPTIED_BYTES, namespace.bytes()));
+        add(owners, Resource.NAMESPACES, counts ? sign : 0);
+        add(owners, Resource.BYTES, sign * Math.max(EMPTIED_BYTES, namespace.bytes() + (KEY_BYTES * namespace.size())));
         if (SystemNamespaces.isPending(name)) {
             add(owners, Resource.PENDING, sign * namespace.size());
         } else if (SystemNamespaces.labelled(name) != null) {
@@ -133,7 +145,7 @@ public final class Census {
 
     private void addEntry(State state, String name, String key, long sign) {
         String value = state.namespace(name).value(key);
-        if (value == null || quotas.isEmpty() || name.equals(SystemNamespaces.ENDED_ROLLOUTS)) {
+        if (value == null || quotas.isEmpty() || Subjects.outlivesRollout(name)) {
             return;
         }
         Set<String> owners = owners(Subjects.ofEntry(state, name, key));

@@ -1,5 +1,6 @@
 package dev.confab.internal.state.quota;
 
+import dev.confab.access.Quota;
 import dev.confab.access.Quota.Resource;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Command;
@@ -12,7 +13,9 @@ import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.text.ReleasedText;
 import dev.confab.model.Limit;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +52,7 @@ public final class QuotaCheck {
             Set<String> owners = Subjects.isShared(change.namespace())
                     ? ownersOfEntry(change)
                     : ownersByNamespace.computeIfAbsent(
-                            change.namespace(), name -> owners(state -> Subjects.of(state, name)));
+                            change.namespace(), name -> census.owners(Subjects.of(after, name)));
             charge(
                     owners,
                     CHANGE_BYTES
@@ -114,9 +117,34 @@ public final class QuotaCheck {
 
     /** The changes that record the daily bytes. */
     public List<Change> records() {
-        return written.entrySet().stream()
-                .map(each -> Quotas.setWritten(before, each.getKey(), each.getValue(), time))
-                .toList();
+        List<Change> records = new ArrayList<>();
+        SortedMap<String, Quota> kept = after.census().quotas();
+        written.forEach((prefix, bytes) -> {
+            if (kept.containsKey(prefix)) {
+                records.add(Quotas.setWritten(before, prefix, bytes, time));
+            }
+        });
+        if (!kept.equals(census.quotas())) {
+            before.namespace(SystemNamespaces.QUOTA_USE).keys().stream()
+                    .filter(prefix -> !kept.containsKey(prefix))
+                    .forEach(prefix -> records.add(before.change(SystemNamespaces.QUOTA_USE, prefix, null)));
+        }
+        return records;
+    }
+
+    /** Refuses to schedule the cancellation of a tenant's schedule: that would belong to no quota once the other is gone. */
+    public static @Nullable Decision unownable(State state, Command.Schedule schedule) {
+        return schedule.operations().stream()
+                .filter(each -> each.namespace().equals(SystemNamespaces.SCHEDULED))
+                .flatMap(each -> state.census().owners(Subjects.ofEntry(state, each.namespace(), each.key())).stream())
+                .min(Comparator.naturalOrder())
+                .map(prefix -> new Decision.Refused(
+                        state.revision(),
+                        Limit.PENDING,
+                        0,
+                        1,
+                        ReleasedText.QUOTA.text() + NameRules.abbreviated(prefix) + " on scheduled cancellations"))
+                .orElse(null);
     }
 
     /** A writer of 0.3.0 can decode only the limits that it knows. */
@@ -131,7 +159,7 @@ public final class QuotaCheck {
 
     /** An ended rollout makes room for anybody's, so its own tenant does not pay for that. */
     private Set<String> ownersOfEntry(Change change) {
-        return change.namespace().equals(SystemNamespaces.ENDED_ROLLOUTS) && change.newValue() == null
+        return Subjects.outlivesRollout(change.namespace()) && change.newValue() == null
                 ? Set.copyOf(written.keySet())
                 : owners(state -> Subjects.ofEntry(state, change.namespace(), change.key()));
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Quotas {
 
     private static final String KEY = "quota";
-    private static final String WRITTEN = "written";
+
     private static final long DAY_MILLIS = 86_400_000;
 
     private Quotas() {}
@@ -67,14 +67,14 @@ public final class Quotas {
     /** What counts against the daily bytes at that time. What passed beyond them is carried into the next days. */
     static long written(State state, String prefix, Quota quota, Instant time) {
         String[] dayAndBytes = Objects.requireNonNullElse(
-                        state.namespace(SystemNamespaces.quotaUse(prefix)).value(WRITTEN), "0 0")
+                        state.namespace(SystemNamespaces.QUOTA_USE).value(prefix), "0 0")
                 .split(" ", -1);
         long days = Math.max(0, day(time) - Long.parseLong(dayAndBytes[0]));
         return Math.max(0, Long.parseLong(dayAndBytes[1]) - (days * quota.max(Resource.DAILY_BYTES)));
     }
 
     static Change setWritten(State state, String prefix, long bytes, Instant time) {
-        return state.change(SystemNamespaces.quotaUse(prefix), WRITTEN, day(time) + " " + bytes);
+        return state.change(SystemNamespaces.QUOTA_USE, prefix, day(time) + " " + bytes);
     }
 
     private static long day(Instant time) {

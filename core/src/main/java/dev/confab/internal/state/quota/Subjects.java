@@ -6,10 +6,8 @@ import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.access.Requirements;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
-import dev.confab.model.Pending;
 import java.util.Collection;
 import java.util.List;
-import java.util.TreeSet;
 
 /** Which namespaces of applications a stored entry is about, and so whose quota it uses. Pure. */
 final class Subjects {
@@ -20,8 +18,13 @@ final class Subjects {
     static boolean isShared(String name) {
         return name.equals(SystemNamespaces.SCHEDULED)
                 || name.equals(SystemNamespaces.ROLLOUTS)
-                || name.equals(SystemNamespaces.ENDED_ROLLOUTS)
+                || outlivesRollout(name)
                 || name.equals(SystemNamespaces.ROLLBACKS);
+    }
+
+    /** Whether its entries stay until later rollouts of anybody displace them. Their number is bounded. */
+    static boolean outlivesRollout(String name) {
+        return name.equals(SystemNamespaces.ENDED_ROLLOUTS) || name.equals(SystemNamespaces.ROLLOUT_LABELS);
     }
 
     /** For a shared namespace; none if the entry does not exist. */
@@ -31,7 +34,10 @@ final class Subjects {
         }
         return switch (name) {
             case SystemNamespaces.SCHEDULED ->
-                ScheduleIndex.scheduled(state, key).map(Pending::namespaces).orElseGet(TreeSet::new);
+                ScheduleIndex.scheduled(state, key).stream()
+                        .flatMap(one -> one.namespaces().stream())
+                        .map(SystemNamespaces::subject)
+                        .toList();
             case SystemNamespaces.ROLLBACKS -> List.of(key);
             default -> Rollouts.find(state, key).map(RolloutRecord::namespaces).orElse(List.of());
         };
@@ -39,8 +45,11 @@ final class Subjects {
 
     /** For any other. The records of a quota belong to the prefix above it, and a file source may have any name. */
     static Collection<String> of(State state, String name) {
+        if (state.namespace(name).revision() == 0) {
+            return List.of();
+        }
         String subject = SystemNamespaces.subject(name);
-        if (SystemNamespaces.isQuota(name) || SystemNamespaces.isQuotaUse(name)) {
+        if (SystemNamespaces.isQuota(name)) {
             return List.of(Quotas.above(subject));
         }
         List<String> files = name.equals(SystemNamespaces.source(subject))
