@@ -195,6 +195,10 @@
       <resource>
         <directory>src/engine/resources</directory>
       </resource>
+      <resource>
+        <directory>src/console/app</directory>
+        <targetPath>META-INF/confab-console</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>
@@ -475,6 +479,38 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <execution>
+            <!-- The console's libraries. src/console/package.json has the same versions, for their types. -->
+            <id>console</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/META-INF/confab-console/lib</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>preact</artifactId>
+                  <version>10.28.0</version>
+                  <includes>**/dist/preact.umd.js,**/dist/hooks.umd.js</includes>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                  </fileMappers>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.webjars.npm</groupId>
+                  <artifactId>keycloak-js</artifactId>
+                  <version>25.0.4</version>
+                  <includes>**/dist/keycloak.min.js</includes>
+                  <fileMappers>
+                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                  </fileMappers>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
           <execution>
             <!-- What an application gets beside the published jar. -->
             <id>beside-the-jar</id>

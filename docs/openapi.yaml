@@ -14,7 +14,8 @@ security: [{bearer: []}]
 
 paths:
   /v1/caller:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getCaller
       summary: Who the token is, and its grants. Needs no right, and takes a JWT also before grants are enforced.
@@ -25,7 +26,8 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/Caller'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/head:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getHead
       summary: How far this node is.
@@ -35,7 +37,8 @@ paths:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Head'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/status:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getStatus
       summary: All nodes and their problems. Needs READ on everything.
@@ -44,7 +47,8 @@ paths:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Status'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/adoption:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getAdoption
       summary: Which nodes have applied some revisions, such as the setBy of a write.
@@ -54,7 +58,8 @@ paths:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Adoption'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/sealing:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getSealing
       summary: The sealed prefixes under which the caller may read, with their public keys.
@@ -71,7 +76,8 @@ paths:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
                  {$ref: '#/components/parameters/key'}, {$ref: '#/components/parameters/keyName'},
                  {$ref: '#/components/parameters/atLeast'},
-                 {$ref: '#/components/parameters/timeout'}]
+                 {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getKey
       summary: One value.
@@ -99,7 +105,8 @@ paths:
                    {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/transactions:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     post:
       operationId: commitTransaction
       summary: Changes keys of several namespaces as one commit, if the conditions hold.
@@ -108,7 +115,8 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Transaction'}}}}
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/namespaces:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: listNamespaces
       summary: The namespaces that the caller may read, sorted.
@@ -131,7 +139,8 @@ paths:
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/namespaces/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
-                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getNamespace
       summary: All values of a namespace. Not found if it has never had a key.
@@ -163,7 +172,8 @@ paths:
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/layers/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
-                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getLayers
       summary: What an application sees of a namespace, its parents and global. Needs READ on each layer that has keys.
@@ -181,7 +191,8 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/origins/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
-                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getOrigins
       summary: For each key of the layers, which layers have it and which one counts.
@@ -192,7 +203,8 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/changes/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
-                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getChanges
       summary: The commits of a namespace after a position, each once and in order.
@@ -207,7 +219,8 @@ paths:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Changes'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/history:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getAudit
       summary: The commits of all namespaces, newest first, with the changes that the caller may read.
@@ -220,7 +233,8 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/history/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
-                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getHistory
       summary: The commits of a namespace, newest first.
@@ -234,7 +248,8 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/differences/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
-                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getDifference
       summary: Compares two moments of a namespace, or two namespaces. Takes either from or with.
@@ -248,7 +263,8 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/rollbacks/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
-                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     post:
       operationId: rollBack
       summary: Writes the values of an earlier moment as a new commit.
@@ -258,7 +274,8 @@ paths:
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/labels/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
-                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: listLabels
       summary: The names that revisions of a namespace were given.
@@ -281,7 +298,8 @@ paths:
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/schemas/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
-                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getSchema
       summary: The rules of a namespace, and the values that break them.
@@ -305,7 +323,8 @@ paths:
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RuleChanges'}}}}
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/pending:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: listPending
       summary: The temporary values and scheduled changes all of whose namespaces the caller may read.
@@ -316,14 +335,16 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/pending/{pending}:
     parameters: [{$ref: '#/components/parameters/pending'}, {$ref: '#/components/parameters/pendingName'},
-                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     delete:
       operationId: cancelPending
       summary: Cancels a scheduled change, or the expiry of a temporary value.
       parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}]
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/rollouts:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: listRollouts
       summary: The open and the last ended rollouts that have a namespace which the caller may read.
@@ -343,7 +364,8 @@ paths:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/RolloutStarted'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/rollouts/{id}:
-    parameters: [{$ref: '#/components/parameters/id'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/id'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getRollout
       summary: One rollout; a wait lasts until it has ended. Needs READ on all its namespaces.
@@ -352,7 +374,8 @@ paths:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Rollout'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/rollouts/{id}/evidence:
-    parameters: [{$ref: '#/components/parameters/id'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/id'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getEvidence
       summary: Asks the nodes that have the candidates how they are.
@@ -361,7 +384,8 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/rollouts/{id}/actions/{action}:
     parameters: [{$ref: '#/components/parameters/id'}, {$ref: '#/components/parameters/action'}, {$ref: '#/components/parameters/atLeast'},
-                 {$ref: '#/components/parameters/timeout'}]
+                 {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     post:
       operationId: controlRollout
       summary: Steers a rollout. Needs WRITE on all its namespaces.
@@ -369,7 +393,8 @@ paths:
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/sealing/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
-                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     put:
       operationId: seal
       summary: Seals a prefix for good, or rotates its key. Needs ADMIN.
@@ -381,7 +406,8 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/reseals/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
-                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     post:
       operationId: reseal
       summary: Encrypts the plaintext under a sealed prefix, and lists the values on old keys.
@@ -391,7 +417,8 @@ paths:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Resealed'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/access:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: getAccess
       summary: The mode, the caller's grants, and those of the namespaces that it administers.
@@ -408,7 +435,8 @@ paths:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/grants:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: explainGrants
       summary: What a principal may do in a namespace, also by grants above it. Needs ADMIN there, or READ on everything.
@@ -440,7 +468,8 @@ paths:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Revocation'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/denials:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: listDenials
       summary: What was denied in the namespaces that the caller administers.
@@ -448,18 +477,21 @@ paths:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Denials'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/searches:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     post:
       operationId: search
       summary: The keys and values that contain a text. Writes nothing.
-      parameters: [{name: after, in: query, schema: {type: string}},
+      parameters: [{name: first, in: query, schema: {type: integer}, description: Leaves out all further matches.},
+                   {name: after, in: query, schema: {type: string}},
                    {$ref: '#/components/parameters/pageBytes'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Search'}}}}
       responses:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Matches'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/plans:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     post:
       operationId: plan
       summary: What would make the cluster equal to some files, with what stands against it. Writes nothing.
@@ -468,7 +500,8 @@ paths:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Plan'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/grants/advice:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: adviseOnGrant
       summary: Whether a grant could never match, or is the last ADMIN.
@@ -478,7 +511,8 @@ paths:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/GrantAdvice'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/quotas:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: listQuotas
       summary: The quotas on the caller's namespaces, with their use.
@@ -486,7 +520,8 @@ paths:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Quotas'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/quotas/{namespace}:
-    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     patch:
       operationId: setQuota
       summary: Changes bounds of a quota; a new one begins as the standard. Needs ADMIN above it.
@@ -507,7 +542,8 @@ paths:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/limits:
-    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'}]
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
     get:
       operationId: listLimits
       summary: The cluster's limits; their use needs READ on everything.
@@ -523,6 +559,96 @@ paths:
                    {$ref: '#/components/parameters/as'}]
       responses:
         '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/rights:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+    get:
+      operationId: checkRight
+      summary: Which grant the caller lacks for a right in some namespaces.
+      parameters: [{name: namespace, in: query, required: true, schema: {$ref: '#/components/schemas/Texts'}},
+                   {name: right, in: query, required: true, schema: {$ref: '#/components/schemas/Right'}}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/MissingRight'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/tree:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+    get:
+      operationId: getTree
+      summary: The paths one segment below a path, 100 at a time.
+      parameters: [{name: in, in: query, schema: {type: string}},
+                   {name: after, in: query, schema: {type: string}}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Tree'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/comparisons:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+    get:
+      operationId: compareTrees
+      summary: What would change below one path if it had the values below another.
+      parameters: [{name: from, in: query, required: true, schema: {type: string}},
+                   {name: to, in: query, required: true, schema: {type: string}},
+                   {name: start, in: query, schema: {type: string}}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Comparisons'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/entries/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+    get:
+      operationId: getEntries
+      summary: The effective values with layer, author, time and rule, 50 at a time.
+      parameters: [{$ref: '#/components/parameters/namespaceName'},
+                   {name: filter, in: query, schema: {type: string}},
+                   {name: after, in: query, schema: {type: string}}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Entries'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/usage/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+    get:
+      operationId: getUsage
+      summary: Asks all nodes which applications read the keys of that page of entries.
+      parameters: [{$ref: '#/components/parameters/namespaceName'},
+                   {name: filter, in: query, schema: {type: string}},
+                   {name: after, in: query, schema: {type: string}}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Usage'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/texts/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+    post:
+      operationId: renderText
+      summary: A namespace with some changes, as a text to edit. Writes nothing.
+      parameters: [{$ref: '#/components/parameters/namespaceName'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Render'}}}}
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Text'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/text-changes:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+    post:
+      operationId: compareTexts
+      summary: The values in which two texts differ; refuses a changed mask. Writes nothing.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TwoTexts'}}}}
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/TextChanges'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/activity:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+    get:
+      operationId: getActivity
+      summary: Waits until any namespace, rollout or grant may have changed for the caller.
+      parameters: [{name: after, in: query, schema: {$ref: '#/components/schemas/Position'}},
+                   {$ref: '#/components/parameters/wait'}]
+      responses:
+        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Activity'}}}}
         default: {$ref: '#/components/responses/Problem'}
 
 components:
@@ -553,6 +679,8 @@ components:
     last: {name: last, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 20}, description: How many commits at most.}
     upTo: {name: upTo, in: query, schema: {$ref: '#/components/schemas/Revision'}, description: 'The newest revision, such as the next of the previous page.'}
     pageBytes: {name: pageBytes, in: query, schema: {type: integer, minimum: 0}, description: 'Ends the page after about so many bytes, but never within a namespace or commit.'}
+    masked: {name: masked, in: query, schema: {type: boolean}, description: 'Answers with <hidden> for what looks like a secret and <sealed> for ciphertext, and searches in neither.'}
+    reveal: {name: reveal, in: query, schema: {type: string}, description: A key that masked does not hide.}
     label: {name: label, in: query, required: true, schema: {type: string}}
     force: {name: force, in: query, schema: {type: boolean}, description: Sets the rules though present values break them.}
     because: {name: because, in: query, schema: {type: string}, description: The reason for the history.}
@@ -697,6 +825,7 @@ components:
       abortedRollouts: {$ref: '#/components/schemas/Notices'}, openRollouts: {$ref: '#/components/schemas/Notices', description: Their candidates stay in use.},
       breaches: {$ref: '#/components/schemas/Violations', description: Of forced rules.}}}
     Tried: {description: The answer to a dry run., type: object, required: [accepted, revision, position, differences, abortedRollouts, openRollouts], properties: {
+      endedTemporaryValues: {type: array, items: {$ref: '#/components/schemas/Expiry'}},
       accepted: {type: boolean}, revision: {$ref: '#/components/schemas/Revision'},
       position: {$ref: '#/components/schemas/Position', description: 'With this in If-Match, a write of namespaces does what was shown, or nothing.'},
       differences: {type: array, items: {$ref: '#/components/schemas/Difference'}}, refusal: {$ref: '#/components/schemas/Problem'},
@@ -951,3 +1080,59 @@ components:
       max: {type: integer, format: int64},
       used: {type: integer, format: int64},
       changeable: {type: boolean}}}
+    MissingRight: {type: object, additionalProperties: false, properties: {
+      missing: {type: string}}}
+    Authorship: {type: object, additionalProperties: false, required: [revision], properties: {
+      revision: {$ref: '#/components/schemas/Revision'},
+      author: {type: string},
+      time: {$ref: '#/components/schemas/Time'}}}
+    Tree: {type: object, additionalProperties: false, required: [branches], properties: {
+      branches: {type: array, items: {$ref: '#/components/schemas/Branch'}},
+      next: {type: string}}}
+    Branch: {type: object, additionalProperties: false, required: [path, keys, hasChildren], properties: {
+      path: {type: string},
+      keys: {type: integer, format: int64},
+      hasChildren: {type: boolean},
+      changed: {$ref: '#/components/schemas/Authorship'}}}
+    Comparisons: {type: object, additionalProperties: false, required: [position, differences], properties: {
+      position: {$ref: '#/components/schemas/Position'},
+      differences: {type: array, items: {$ref: '#/components/schemas/Difference'}},
+      next: {type: string, description: 'The start of the next page.'}}}
+    Entries: {type: object, additionalProperties: false, required: [position, keys, unreadableLayers, entries], properties: {
+      position: {$ref: '#/components/schemas/Position'},
+      keys: {type: integer, format: int64, description: 'Of the namespace itself.'},
+      sealed: {$ref: '#/components/schemas/Sealed'},
+      unreadableLayers: {$ref: '#/components/schemas/Texts'},
+      entries: {type: array, items: {$ref: '#/components/schemas/Entry'}},
+      next: {type: string}}}
+    Entry: {type: object, additionalProperties: false, required: [key, value, layer, overrides, changed], properties: {
+      key: {type: string},
+      value: {type: string},
+      cut: {type: boolean, description: 'After 1000 characters.'},
+      layer: {type: string},
+      overrides: {$ref: '#/components/schemas/Texts'},
+      changed: {$ref: '#/components/schemas/Authorship'},
+      rule: {type: string},
+      temporary: {type: boolean}}}
+    Usage: {type: object, additionalProperties: false, required: [keys, silent], properties: {
+      keys: {type: array, items: {$ref: '#/components/schemas/KeyReaders'}},
+      silent: {type: integer, format: int64, description: 'How many nodes did not answer.'}}}
+    KeyReaders: {type: object, additionalProperties: false, required: [layer, key, applications], properties: {
+      layer: {type: string},
+      key: {type: string},
+      applications: {$ref: '#/components/schemas/Texts'}}}
+    Render: {type: object, additionalProperties: false, required: [format], properties: {
+      format: {type: string, enum: [properties, yaml, json]},
+      changes: {$ref: '#/components/schemas/NewValues'}}}
+    Text: {type: object, additionalProperties: false, required: [position, text], properties: {
+      position: {$ref: '#/components/schemas/Position'},
+      text: {type: string}}}
+    TwoTexts: {type: object, additionalProperties: false, required: [format, before, after], properties: {
+      format: {type: string, enum: [properties, yaml, json]},
+      before: {type: string},
+      after: {type: string}}}
+    TextChanges: {type: object, additionalProperties: false, required: [changes], properties: {
+      changes: {type: object, additionalProperties: {type: [string, 'null']}}}}
+    Activity: {type: object, additionalProperties: false, required: [position, changed], properties: {
+      position: {$ref: '#/components/schemas/Position'},
+      changed: {type: boolean}}}

@@ -4,6 +4,7 @@ import dev.confab.access.Right;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.api.ApiOptions;
 import dev.confab.internal.api.TokenFile;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -30,7 +31,7 @@ public final class HttpApi {
 
     /** Returns an API that listens on that {@code host:port}. Beyond loopback it needs {@link #tls} or {@link #insecure}. */
     public static HttpApi on(String address) {
-        return new HttpApi(new ApiOptions(Address.parse(address), null, false, List.of()));
+        return new HttpApi(new ApiOptions(Address.parse(address), null, false, List.of(), null));
     }
 
     /**
@@ -42,12 +43,13 @@ public final class HttpApi {
     public HttpApi tls(Path certificate, Path key) {
         ApiOptions.TlsFiles files = new ApiOptions.TlsFiles(
                 Objects.requireNonNull(certificate, "certificate"), Objects.requireNonNull(key, "key"));
-        return new HttpApi(new ApiOptions(options.address(), files, options.isInsecure(), options.tokens()));
+        return new HttpApi(
+                new ApiOptions(options.address(), files, options.isInsecure(), options.tokens(), options.console()));
     }
 
     /** Returns this, allowed to listen beyond loopback without TLS, as behind a proxy that has it. Tokens and values then travel in the clear. */
     public HttpApi insecure() {
-        return new HttpApi(new ApiOptions(options.address(), options.tls(), true, options.tokens()));
+        return new HttpApi(new ApiOptions(options.address(), options.tls(), true, options.tokens(), options.console()));
     }
 
     /**
@@ -70,7 +72,37 @@ public final class HttpApi {
         }
         List<TokenFile> tokens =
                 Stream.concat(options.tokens().stream(), Stream.of(token)).toList();
-        return new HttpApi(new ApiOptions(options.address(), options.tls(), options.isInsecure(), tokens));
+        return new HttpApi(
+                new ApiOptions(options.address(), options.tls(), options.isInsecure(), tokens, options.console()));
+    }
+
+    /** Returns a copy that also serves the console at {@code /console/}. People log in by pasting a token. */
+    public HttpApi console() {
+        return with(new ApiOptions.Console(null, null, null));
+    }
+
+    /**
+     * As {@link #console()}, with a login by OpenID Connect.
+     *
+     * @param issuer the HTTPS address of one of the node's issuers
+     * @param clientId of a public client there, whose redirect URI is the console's address
+     * @param scope with which the access token is a JWT for Confab's audience, such as {@code openid}
+     */
+    public HttpApi console(String issuer, String clientId, String scope) {
+        URI address = URI.create(issuer);
+        if (!"https".equals(address.getScheme())
+                || address.getHost() == null
+                || address.getUserInfo() != null
+                || clientId.isBlank()) {
+            throw new IllegalArgumentException(
+                    "the console's login needs an issuer such as https://login.example, and a client id");
+        }
+        return with(new ApiOptions.Console(address, clientId, Objects.requireNonNull(scope, "scope")));
+    }
+
+    private HttpApi with(ApiOptions.Console console) {
+        return new HttpApi(
+                new ApiOptions(options.address(), options.tls(), options.isInsecure(), options.tokens(), console));
     }
 
     @Override

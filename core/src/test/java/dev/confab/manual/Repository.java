@@ -18,7 +18,7 @@ final class Repository {
     static final Path ROOT = Path.of("..");
 
     private static final Set<String> SKIPPED =
-            Set.of("target", "dependency-reduced-pom.xml", ".git", ".releases", ".idea");
+            Set.of("target", "node_modules", "dependency-reduced-pom.xml", ".git", ".releases", ".idea");
 
     private Repository() {}
 

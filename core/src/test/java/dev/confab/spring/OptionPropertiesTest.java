@@ -113,6 +113,9 @@ final class OptionPropertiesTest {
                 Set.of("tls.key-store", "tls.key-store-password", "tls.trust-store", "tls.trust-store-password"))) {
             assertThatThrownBy(() -> options(new Recorder(missing, read))).hasMessageContaining("missing");
         }
+        assertThatThrownBy(() -> options(
+                        new Recorder(Set.of("http-api.listen", "http-api.console", "http-api.login.issuer"), read)))
+                .hasMessageContaining("needs an issuer");
         return read;
     }
 
@@ -127,7 +130,13 @@ final class OptionPropertiesTest {
         public @Nullable ConfigurationProperty getConfigurationProperty(ConfigurationPropertyName name) {
             String option = name.toString().substring(OptionTable.PREFIX.length());
             read.add(option.replaceAll("\\[.*|\\.bytes$", ""));
-            return set.contains(option) ? new ConfigurationProperty(name, "missing", null) : null;
+            return set.contains(option)
+                    ? new ConfigurationProperty(
+                            name,
+                            Map.of("http-api.listen", "127.0.0.1:0", "http-api.console", "true")
+                                    .getOrDefault(option, "missing"),
+                            null)
+                    : null;
         }
     }
 }

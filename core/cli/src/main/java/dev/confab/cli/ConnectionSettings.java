@@ -90,7 +90,7 @@ public record ConnectionSettings(Map<String, ?> said, Map<String, String> enviro
     }
 
     /** Returns those of the names that the first source with any of them has: the command line, the environment, or the file. */
-    List<String> firstGiven(String... names) {
+    public List<String> firstGiven(String... names) {
         return Stream.<Predicate<String>>of(
                         said::containsKey,
                         name -> inEnvironment(name).isPresent(),

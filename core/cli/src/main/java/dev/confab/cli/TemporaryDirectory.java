@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A new directory that only this user can read, deleted when it is closed. */
-record TemporaryDirectory(Path path, Consumer<String> warnings) implements AutoCloseable {
+public record TemporaryDirectory(Path path, Consumer<String> warnings) implements AutoCloseable {
 
     /**
      * @param named the value of {@code TMPDIR}; without one, {@code /dev/shm} serves a container whose root file system is read-only
      * @throws RefusedException if no place is writable
      */
-    static TemporaryDirectory create(@Nullable String named, Consumer<String> warnings) {
+    public static TemporaryDirectory create(@Nullable String named, Consumer<String> warnings) {
         List<String> places = named == null || named.isBlank()
                 ? List.of(System.getProperty("java.io.tmpdir"), "/dev/shm")
                 : List.of(named);

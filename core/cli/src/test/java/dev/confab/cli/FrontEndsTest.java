@@ -52,6 +52,7 @@ final class FrontEndsTest {
 cluster=shop node=n1 listen=127.0.0.1:7700 advertise=127.0.0.2:7700 data-directory=~/data backups=~/backups durability=process
 tls.voters=voter,other secret-file=~/secret insecure=true voters=5 voter-patience=7s spread-voters=false labels.zone=a ephemeral=true
 http-api.listen=127.0.0.1:7702 http-api.certificate=c http-api.key=k http-api.insecure=true http-api.tokens=ci=t,READ,prod
+            http-api.console=true http-api.login.issuer=https://login.invalid http-api.login.client-id=c http-api.login.scope=s
 status-page=127.0.0.1:7701 status-page-beyond-loopback=true write-deadline=8s live-within=9s live-start-within=10s close-within=11s
 election-timeout=1s history.enabled=false history.commits=12 history.age=13d history.size=14000000 limits.namespace-keys=15
 """;
@@ -142,7 +143,8 @@ election-timeout=1s history.enabled=false history.commits=12 history.age=13d his
                 .httpApi(HttpApi.on("127.0.0.1:7702")
                         .tls(Path.of("c"), Path.of("k"))
                         .insecure()
-                        .token("ci", Path.of("t"), Right.READ, "prod"))
+                        .token("ci", Path.of("t"), Right.READ, "prod")
+                        .console("https://login.invalid", "c", "s"))
                 .statusPage("127.0.0.1:7701")
                 .statusPageBeyondLoopback()
                 .writeDeadline(Duration.ofSeconds(8))

@@ -6,6 +6,7 @@ import dev.confab.internal.access.ApiAccess;
 import dev.confab.internal.local.LocalAddresses;
 import dev.confab.internal.text.OptionMessage;
 import dev.confab.internal.text.OptionMessage.Name;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -13,11 +14,21 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings of an {@link HttpApi}. Immutable. */
 public record ApiOptions(
-        Address address, ApiOptions.@Nullable TlsFiles tls, boolean isInsecure, List<TokenFile> tokens) {
+        Address address,
+        ApiOptions.@Nullable TlsFiles tls,
+        boolean isInsecure,
+        List<TokenFile> tokens,
+        ApiOptions.@Nullable Console console) {
     public static final ApiAccess<Function<HttpApi, ApiOptions>> OF = ApiAccess.to(HttpApi.class);
 
     /** The API's own certificate. */
     public record TlsFiles(Path certificate, Path key) {}
+
+    /** That the console is served, and how people log in; without an issuer they paste a token. The browser gets this as JSON. */
+    public record Console(
+            @Nullable URI issuer,
+            @Nullable String clientId,
+            @Nullable String scope) {}
 
     /** Throws an {@link IllegalArgumentException} if nobody could get in, or tokens would cross a network in the clear. May look up a host. */
     public void check(boolean hasIssuers) {

@@ -4,6 +4,7 @@ import dev.confab.Confab;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.concurrent.DetachedThreads;
 import dev.confab.internal.gossip.transport.tls.ServerCertificate;
+import dev.confab.internal.http.HttpHandler;
 import dev.confab.internal.http.HttpLimits;
 import dev.confab.internal.http.HttpListener;
 import dev.confab.internal.node.Node;
@@ -67,7 +68,9 @@ public final class ApiServer implements AutoCloseable {
     public void serve(Confab confab, Node node) {
         Operations served = new Operations(confab, node, Waits.WAITS_MAX, AnswerBudget.ofHeap());
         operations = served;
-        listener.serve(new Authenticator(confab, node, tokens, served));
+        HttpHandler api = new Authenticator(confab, node, tokens, served);
+        ApiOptions.Console console = options.console();
+        listener.serve(console == null ? api : new ConsoleFiles(console, api));
         var unused = files.scheduleWithFixedDelay(this::readFiles, 1, 1, TimeUnit.SECONDS);
         log.info(
                 "[{}] serves the HTTP API at {}://{}",

@@ -7,6 +7,8 @@ import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
+import dev.confab.history.AuditEntry;
+import dev.confab.internal.api.message.BrowseMessages.Authorship;
 import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.http.Request;
 import dev.confab.internal.http.Response;
@@ -49,13 +51,19 @@ final class Call {
      *
      * @param bodies those that are being sent, by what was asked for
      */
-    record Scope(Confab confab, Node node, Cache<String, byte[]> bodies, AnswerBudget budget) {}
+    record Scope(
+            Confab confab,
+            Node node,
+            Cache<String, byte[]> bodies,
+            AnswerBudget budget,
+            Cache<Token, Authorship> authors) {}
 
     private final Scope scope;
     private final Request request;
     private final Query query;
     private final ApiCaller caller;
     private final Optional<Duration> timeout;
+    private final Optional<Masks> masks;
     private State state = State.EMPTY;
     private Token position = Token.NOWHERE;
     private long takenBytes;
@@ -66,6 +74,11 @@ final class Call {
         this.request = request;
         this.query = query;
         this.caller = caller;
+        this.masks = query.is("masked") ? Optional.of(new Masks(query.find("reveal"))) : Optional.empty();
+        if (masks.isPresent() && query.find("format").isPresent()) {
+            throw new IllegalArgumentException(
+                    "a file cannot be masked, since it might be imported; leave out format, or use /v1/texts");
+        }
         this.timeout = query.duration("timeout", caller.ownsNode() ? TIMEOUT_MAX : ApiLimits.TIMEOUT_MAX);
         if (!scope.node.isReady() || scope.node.replica().state().revision() == 0) {
             throw new Problem(
@@ -281,11 +294,32 @@ final class Call {
     Response ok(Record view) {
         return query.isRead()
                 ? new Response(200, Map.of("Content-Type", Response.JSON), json(view))
-                : Response.of(200, Response.JSON, Json.line(view));
+                : Response.of(200, Response.JSON, Json.line(shown(view)));
+    }
+
+    Optional<Masks> masks() {
+        return masks;
+    }
+
+    private Object shown(Record view) {
+        return masks.map(hiding -> hiding.apply(view)).orElse(view);
+    }
+
+    /** May block on the disk. A commit is read only once for all who browse, since it may be large. */
+    Authorship authorship(long revision) {
+        Authorship known = scope.authors.getIfPresent(position(revision));
+        if (known != null) {
+            return known;
+        }
+        Optional<AuditEntry> commit = node().history().header(revision);
+        Authorship found = new Authorship(revision, commit.map(AuditEntry::author), commit.map(AuditEntry::time));
+        commit.ifPresent(any -> scope.authors.put(position(revision), found));
+        return found;
     }
 
     /** Measures the JSON first, so that it is refused before it takes the heap, and is allocated once. */
-    byte[] json(Record view) {
+    byte[] json(Record answer) {
+        Object view = shown(answer);
         long[] length = {1};
         Json.write(view, piece -> length[0] += piece.getBytes(UTF_8).length);
         reserve(length[0]);

@@ -3,12 +3,14 @@ package dev.confab.internal.api;
 import dev.confab.internal.api.message.ValueMessages.SearchBody;
 import dev.confab.internal.api.message.ValueMessages.SearchMatch;
 import dev.confab.internal.api.message.ValueMessages.SearchPage;
+import dev.confab.internal.text.Passwords;
 import dev.confab.sealing.PublicSealKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 
 /** Collects the keys and values that contain a text. It runs on the node, or in a client that decrypts values or has an older node. Used once. */
 public final class KeySearch {
@@ -20,6 +22,8 @@ public final class KeySearch {
     private long namespaces;
     private long unsearched;
     private long chars;
+    private long matchesMax = Long.MAX_VALUE;
+    private BinaryOperator<String> mask = (key, value) -> value;
 
     public KeySearch(SearchBody search) {
         this.search = search;
@@ -29,9 +33,11 @@ public final class KeySearch {
 
     static Record answer(Call call) {
         KeySearch search = new KeySearch(call.body(SearchBody.class));
+        search.matchesMax = call.query().number("first").orElse(Long.MAX_VALUE);
+        call.masks().ifPresent(masks -> search.mask = masks::value);
         Optional<String> last = Optional.empty();
         for (String name : Reads.names(call, search.search.in(), false)) {
-            if (search.chars > call.pageBytes()) {
+            if (search.chars > call.pageBytes() || search.matches.size() >= search.matchesMax) {
                 return search.result(last);
             }
             int before = search.matches.size();
@@ -50,7 +56,11 @@ public final class KeySearch {
         values.forEach((key, value) -> {
             boolean isCiphertext = isSealed && PublicSealKey.idOf(value).isPresent();
             unsearched += isCiphertext && !search.onlyKeys() ? 1 : 0;
-            if ((!search.onlyValues() && isInKey(key)) || (!search.onlyKeys() && !isCiphertext && isIn(value))) {
+            boolean isInValue = !search.onlyKeys()
+                    && !isCiphertext
+                    && isIn(value)
+                    && isIn(mask.apply(key, value).replace(Passwords.HIDDEN, "\0"));
+            if (matches.size() < matchesMax && (isInValue || (!search.onlyValues() && isInKey(key)))) {
                 matches.add(new SearchMatch(namespace, key, value, isSealed));
                 chars += namespace.length() + key.length() + value.length();
             }

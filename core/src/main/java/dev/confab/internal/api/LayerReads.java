@@ -79,7 +79,7 @@ final class LayerReads {
         return layers.namespaces().stream().filter(call.state().seals()::covers).toList();
     }
 
-    private static Layers layers(Call call) {
+    static Layers layers(Call call) {
         String namespace = call.readableNamespace();
         long max = call.state().settings().limits().max(Limit.NAMESPACE_NAME_BYTES);
         if (namespace.length() > max) { // the work grows with the cube of the length

@@ -1,6 +1,8 @@
 package dev.confab.internal.api;
 
+import dev.confab.access.Right;
 import dev.confab.internal.api.message.AccessMessages.CallerView;
+import dev.confab.internal.api.message.BrowseMessages.RightView;
 import dev.confab.internal.api.message.NodeMessages.HeadView;
 import dev.confab.internal.state.access.Grants;
 import dev.confab.model.Limit;
@@ -34,5 +36,15 @@ final class NodeOperations {
                 call.confab().leader(),
                 call.state().settings().limits().max(Limit.VALUE_BYTES),
                 Optional.ofNullable(hasHistory));
+    }
+
+    /** Says which grant is missing, so that a client needs no rules of its own. */
+    static Record right(Call call) {
+        Right right = call.query().choice("right", Right.class);
+        return new RightView(call.query().all("namespace").stream()
+                .flatMap(name -> call.caller().denial(call.state(), right, Call.namespace(name)).stream())
+                .flatMap(denial -> denial.missingGrant().stream())
+                .map(grant -> grant.principal() + " needs " + grant.right() + " on " + grant.namespace())
+                .findFirst());
     }
 }

@@ -13,6 +13,7 @@ import dev.confab.internal.node.Node;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.access.MissingRight;
 import dev.confab.internal.text.Log;
+import dev.confab.model.InvalidValueException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -31,6 +32,7 @@ final class Operations {
 
     static final int QUEUED_MAX = 256;
 
+    private static final int AUTHORS_MAX = 2_000;
     private static final Log log = Log.of(Operations.class);
     private static final Duration CLOSE_MAX = Duration.ofSeconds(2);
 
@@ -46,7 +48,11 @@ final class Operations {
                 confab,
                 node,
                 Caffeine.newBuilder().executor(Runnable::run).weakValues().build(),
-                budget);
+                budget,
+                Caffeine.newBuilder()
+                        .executor(Runnable::run)
+                        .maximumSize(AUTHORS_MAX)
+                        .build());
         this.waits = new Waits(node, waitsMax);
     }
 
@@ -88,7 +94,15 @@ final class Operations {
                 .thenCompose(same -> start(route.get(), call))
                 .whenComplete((response, failure) -> call.onAnswered(response))
                 .whenComplete((response, failure) -> reportDenial(call, failure))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(masked(call, failure)))
                 .thenApply(call::withHeaders);
+    }
+
+    private static Throwable masked(Call call, Throwable failure) {
+        return Failures.unwrap(failure) instanceof InvalidValueException
+                        && call.masks().isPresent()
+                ? Problem.of(failure).masked(call.masks().get())
+                : failure;
     }
 
     /** A denial by the voters is an exception of the library, and they have counted it. */

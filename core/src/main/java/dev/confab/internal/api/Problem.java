@@ -175,6 +175,19 @@ public final class Problem extends RuntimeException {
         return new Problem(Type.DENIED, detail, new Grant(principal, namespace, right));
     }
 
+    /** Returns this without the secrets that its violations quote. */
+    Problem masked(Masks masks) {
+        if (type != Type.INVALID_VALUE) {
+            return this;
+        }
+        Invalid invalid = details(Invalid.class);
+        return of(new InvalidValueException(
+                masks.violations(invalid.violations()).stream()
+                        .map(ViolationView::toViolation)
+                        .toList(),
+                invalid.count()));
+    }
+
     /** Returns this with a sentence more. */
     Problem withAdvice(String advice) {
         return new Problem(type, status, detail() + ". " + advice, members);

@@ -4,14 +4,17 @@ import dev.confab.DryRun;
 import dev.confab.access.Right;
 import dev.confab.history.Comparison;
 import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
+import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.api.message.ValueMessages.ViolationView;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
+import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.Condition;
 import dev.confab.model.Limit;
 import dev.confab.model.LimitExceededException;
 import dev.confab.model.Outcome;
+import dev.confab.model.Pending;
 import dev.confab.model.Token;
 import dev.confab.model.VersionedValue;
 import dev.confab.rollout.RolloutPhase;
@@ -171,9 +174,30 @@ final class Write {
                 denial.map(Problem::json),
                 call.caller().mayBeDenied(call.state()),
                 plan,
+                temporaryValues(differences),
                 rollouts(rollout -> aborted.contains(rollout.id())),
                 openRollouts(aborted),
                 breaches);
+    }
+
+    /** Those of the keys that it names or changes. */
+    private List<PendingView> temporaryValues(Map<String, Comparison> differences) {
+        Map<String, Set<String>> written = new HashMap<>();
+        keysByNamespace.forEach((name, keys) -> {
+            if (call.state().namespace(SystemNamespaces.expiry(name)).size() > 0) {
+                Set<String> all = new HashSet<>(keys);
+                Optional.ofNullable(differences.get(name)).ifPresent(changed -> all.addAll(changed.keys()));
+                written.put(name, all);
+            }
+        });
+        return written.isEmpty()
+                ? List.of()
+                : ScheduleIndex.pending(call.state()).stream()
+                        .filter(one -> one instanceof Pending.Expiry expiry
+                                && written.getOrDefault(expiry.namespace(), Set.of())
+                                        .contains(expiry.key()))
+                        .map(one -> PendingOperations.view(call, one))
+                        .toList();
     }
 
     DryRunView dryRunAnswer(RolloutPreview preview) {

@@ -410,6 +410,17 @@ public final class History implements ReplicaObserver, AutoCloseable {
         return reads.scan(commit, action);
     }
 
+    /** Returns that commit without its changes; empty if it is not kept. */
+    public Optional<AuditEntry> header(long revision) {
+        if (!isOn()) {
+            return Optional.empty();
+        }
+        Optional<CommitStamp> stamp = historyStore.look(state -> Optional.of(state.index())
+                .filter(index -> revision > index.base() && revision <= index.last())
+                .map(index -> new CommitStamp(revision, index.millisOf(revision))));
+        return stamp.flatMap(kept -> reads.scan(kept, change -> {}));
+    }
+
     /** Returns the requests that were refused at that revision or later, newest first. */
     public List<AuditEntry> refusalsSince(long revision) {
         return rejectedRequests.between(revision - 1, Long.MAX_VALUE);

@@ -47,7 +47,25 @@ public final class ApiProperties {
         for (String token : tokens.stream().flatMap(NEXT_TOKEN::splitAsStream).toList()) {
             api = withToken(api, token.strip());
         }
+        api = withConsole(api, name -> properties.apply(PREFIX + name));
         return Optional.of(certificate.isPresent() ? api.tls(certificate.get(), key.orElseThrow()) : api);
+    }
+
+    private static HttpApi withConsole(HttpApi api, Function<String, Optional<String>> properties) {
+        if (!properties
+                .apply("console")
+                .map(ValueType.of(Boolean.class)::decode)
+                .orElse(false)) {
+            return api;
+        }
+        Optional<String> issuer = properties.apply("login.issuer");
+        Optional<String> clientId = properties.apply("login.client-id");
+        return issuer.isEmpty() && clientId.isEmpty()
+                ? api.console()
+                : api.console(
+                        issuer.orElse(""),
+                        clientId.orElse(""),
+                        properties.apply("login.scope").orElse("openid"));
     }
 
     /** The error does not quote the text, which may be the token itself. */

@@ -136,6 +136,14 @@ public final class OptionTable {
             Option.of("http-api.tokens", TEXTS)
                     .is(
                             "Files of bearer tokens, each as NAME=FILE,RIGHT,PREFIX, such as ci=/run/secrets/ci,WRITE,prod/acme. The prefix * is everything."),
+            Option.of("http-api.console=false", Boolean.class)
+                    .is("Whether the HTTP API's port also serves the console, at /console/."),
+            Option.of("http-api.login.issuer", String.class)
+                    .is(
+                            "The OpenID provider with which people log in to the console; one of confab.tokens. Without it they paste a token."),
+            Option.of("http-api.login.client-id", String.class).is("The console's public client at that provider."),
+            Option.of("http-api.login.scope=openid", String.class)
+                    .is("The scope with which the provider issues access tokens for Confab."),
             Option.of("status-page", String.class, Builder::statusPage)
                     .is(
                             "Where this node shows its status page, host:port. Other machines get /live, /ready and /metrics alone. Without one there is no page."),

@@ -80,7 +80,8 @@ final class ApiOptionsTest {
                         true,
                         List.of(
                                 new TokenFile("ci", FILE, Right.WRITE, List.of("prod/a", "prod/b")),
-                                new TokenFile("ci", FILE, Right.READ, List.of("*")))));
+                                new TokenFile("ci", FILE, Right.READ, List.of("*"))),
+                        null));
 
         properties.put("http-api.tokens", ADMIN);
         assertThatThrownBy(() -> options(properties))

@@ -99,6 +99,14 @@ final class ServedCluster implements AutoCloseable {
                 DELETE keys/NS/f
                 GET namespaces?contents=true&in=NS&after=a
                 GET namespaces/NS
+                GET entries/NS?masked=true&reveal=a
+                GET usage/NS?filter=a
+                GET tree?in=prod
+                GET comparisons?from=NS&to=prod/other
+                GET rights?namespace=NS&right=ADMIN
+                GET activity
+                POST texts/NS {'format':'yaml','changes':{'a':null}}
+                POST text-changes {'format':'properties','before':'a=1','after':'b=2'}
                 GET layers/NS?without=global&without=prod
                 GET origins/NS?without=global&without=prod
                 GET changes/NS?prefix=a&key=a

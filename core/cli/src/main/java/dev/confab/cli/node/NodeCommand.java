@@ -2,11 +2,13 @@ package dev.confab.cli.node;
 
 import dev.confab.Confab;
 import dev.confab.Status;
+import dev.confab.cli.ConnectionSettings;
 import dev.confab.cli.ExitCode;
 import dev.confab.cli.ProgramCommand;
 import dev.confab.cli.Report;
 import dev.confab.cli.Termination;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.options.ApiProperties;
 import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -31,6 +33,8 @@ import picocli.CommandLine.Option;
         })
 public final class NodeCommand extends ProgramCommand {
 
+    private static final String CONSOLE = "127.0.0.1:7602";
+    private static final String API = ApiProperties.PREFIX;
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration READY_CHECK_INTERVAL = Duration.ofMillis(100);
 
@@ -67,6 +71,12 @@ public final class NodeCommand extends ProgramCommand {
     @Option(names = "--status-page", paramLabel = "HOST:PORT", description = "Serve the status page and the probes.")
     private @Nullable String statusPage;
 
+    @Option(
+            names = "--console",
+            description = "Serve the console, by default at " + CONSOLE
+                    + ". On loopback without tokens, print a link that logs in.")
+    private boolean hasConsole;
+
     @Mixin
     private HttpApiSettings httpApi = new HttpApiSettings();
 
@@ -86,13 +96,16 @@ public final class NodeCommand extends ProgramCommand {
     @SuppressWarnings("try") // the termination only has to be open
     public Integer call() {
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "info"); // before the first logger
-        NodeSettings settings = settings();
-        settings.ignored().forEach(key -> program().warn("confab node does not use " + key));
+        ConnectionSettings given = given();
         // The JVM would end with 143, which supervisors take for a failure.
         try (Termination termination =
                         new Termination(CLOSE_MAX, () -> Runtime.getRuntime().halt(ExitCode.DONE));
-                Confab confab = Confab.start(settings.options())) {
-            serve(confab, settings);
+                TrialToken token = hasConsole ? TrialToken.ifNeeded(given, program()::warn) : null) {
+            NodeSettings settings = new NodeSettings(token == null ? given : given.with(token.said()), labels);
+            settings.ignored().forEach(key -> program().warn("confab node does not use " + key));
+            try (Confab confab = Confab.start(settings.options())) {
+                serve(confab, settings, consoleLink(given, token));
+            }
         } catch (InterruptedException e) {
             return ExitCode.DONE; // asked to stop, and closed
         }
@@ -100,7 +113,25 @@ public final class NodeCommand extends ProgramCommand {
     }
 
     public NodeSettings settings() {
-        return new NodeSettings(program().settings().with(said()).with(httpApi.said()), labels);
+        return new NodeSettings(given(), labels);
+    }
+
+    private ConnectionSettings given() {
+        ConnectionSettings given = program().settings().with(said()).with(httpApi.said());
+        return hasConsole
+                ? given.with(Map.of(
+                        API + "console",
+                        true,
+                        API + "listen",
+                        given.find(API + "listen").orElse(CONSOLE)))
+                : given;
+    }
+
+    private Optional<String> consoleLink(ConnectionSettings given, @Nullable TrialToken token) {
+        String scheme = given.find(API + "certificate").isPresent() ? "https://" : "http://";
+        return given.find(API + "listen")
+                .filter(any -> hasConsole)
+                .map(address -> scheme + address + "/console/" + (token == null ? "" : token.fragment()));
     }
 
     private Map<String, Object> said() {
@@ -119,7 +150,7 @@ public final class NodeCommand extends ProgramCommand {
     }
 
     /** Returns if the node has failed for good. No application is there to show its problems, so they are logged; they have no listener, so it polls. */
-    private void serve(Confab confab, NodeSettings settings) throws InterruptedException {
+    private void serve(Confab confab, NodeSettings settings, Optional<String> console) throws InterruptedException {
         Log log = Log.of(NodeCommand.class);
         boolean wasReady = false;
         Optional<String> logged = Optional.empty();
@@ -127,7 +158,7 @@ public final class NodeCommand extends ProgramCommand {
         for (; !status.hasFailed(); status = confab.status()) {
             if (status.isReady() && !wasReady) {
                 wasReady = true;
-                program().print(ready(status, settings));
+                program().print(ready(status, settings, console));
             }
             if (status.problem().isPresent() != logged.isPresent()) { // its text may change every second
                 logged = status.problem();
@@ -144,9 +175,11 @@ public final class NodeCommand extends ProgramCommand {
                         + status.problem().orElse("see its log"));
     }
 
-    private static Report ready(Status status, NodeSettings settings) {
+    private static Report ready(Status status, NodeSettings settings, Optional<String> console) {
         return Report.done(
-                status.node() + " is ready at " + status.address() + "\n" + settings.whatToTry(status.address()),
-                Json.object("node", status.node(), "address", status.address()));
+                status.node() + " is ready at " + status.address() + "\n"
+                        + console.map(link -> "Open the console: " + link + "\n")
+                                .orElse("") + settings.whatToTry(status.address()),
+                Json.object("node", status.node(), "address", status.address(), "console", console));
     }
 }

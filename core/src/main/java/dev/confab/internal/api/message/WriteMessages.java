@@ -2,6 +2,7 @@ package dev.confab.internal.api.message;
 
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
 import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
+import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.api.message.ValueMessages.ViolationView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
@@ -71,6 +72,7 @@ public interface WriteMessages {
             Optional<JsonObject> denial,
             @Json.Flag boolean mayBeDenied,
             Optional<List<String>> plan,
+            List<PendingView> endedTemporaryValues,
             List<RolloutNotice> abortedRollouts,
             List<RolloutNotice> openRollouts,
             Optional<List<ViolationView>> breaches) {}

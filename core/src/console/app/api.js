@@ -1,0 +1,179 @@
+// Requests to the HTTP API, and the one wait by which all views follow changes.
+import { Shared, useEffect, useRef, useState } from './preact.js';
+import { currentToken, session, setToken } from './session.js';
+
+const ANSWER_MAX_MILLIS = 40_000;
+
+/** @typedef {{method?: string, query?: Query, body?: unknown, ifMatch?: string}} Options */
+
+/** Counts the changes that views have to read again for. */
+export const changes = new Shared(0);
+
+/** The node's `Confab-Connection`, or `lost`. */
+export const connection = new Shared('ready');
+
+/** The position of the user's last write, since a load balancer may choose a node that is behind. @type {string | undefined} */
+let written;
+
+/** A refusal by the API; of the type `lost` if no answer of it has arrived. */
+export class Problem extends Error {
+    /** @param {string} type @param {string} detail */
+    constructor(type, detail) {
+        super(detail);
+        this.type = type;
+    }
+
+    /** @param {Api['Problem']} json */
+    static of(json) {
+        const isGrant = json.right && !json.principal?.startsWith('token:');
+        return new Problem(
+            json.type.replace(/.*:/, ''),
+            isGrant
+                ? `${json.principal} needs ${json.right} on ${json.namespace === '*' ? 'everything' : json.namespace}; ask an administrator.`
+                : json.detail,
+        );
+    }
+
+    /** @param {unknown} error @param {string[]} types */
+    static is(error, ...types) {
+        return error instanceof Problem && types.includes(error.type);
+    }
+}
+
+/** @param {Query} query */
+export function queryText(query) {
+    const pairs = Object.entries(query).flatMap(([name, values]) => [values ?? []].flat().map((value) => [name, String(value)]));
+    return new URLSearchParams(pairs).toString();
+}
+
+/**
+ * Sends a request. Secrets in its answer are masked, except those of the key in the parameter `reveal`.
+ * @template {keyof Api} T
+ * @param {T} _answer the name of the answer's schema in openapi.yaml
+ * @param {string} path below /v1, with a dash for each name that is in the query
+ * @param {Options} options
+ * @returns {Promise<Api[T]>}
+ */
+export async function send(_answer, path, { query, body, method = body ? 'POST' : 'GET', ifMatch } = {}) {
+    const asked = session.value;
+    const headers = {
+        Authorization: `Bearer ${await currentToken()}`,
+        'Content-Type': 'application/json',
+        ...(ifMatch && { 'If-Match': `"${ifMatch}"` }),
+    };
+    const url = `../v1/${path}?${queryText({ masked: true, atLeast: written, ...query })}`;
+    const response = await fetch(url, {
+        method,
+        headers,
+        body: JSON.stringify(body),
+        credentials: 'omit',
+        signal: AbortSignal.timeout(ANSWER_MAX_MILLIS),
+    }).catch(() => undefined);
+    const json = await response?.json().catch(() => undefined);
+    if (!response || !json || (!response.ok && !json.detail)) {
+        throw new Problem(
+            'lost',
+            `The node does not answer${response ? ` (status ${response.status})` : ''}. Check your network, and that it runs.`,
+        );
+    } else if (response.ok) {
+        connection.set(response.headers.get('Confab-Connection') ?? 'ready');
+        return json;
+    }
+    written = undefined; // it may be from before a restore
+    if (response.status === 401 && asked === session.value) {
+        setToken('', `Log in again: ${json.detail}.`);
+    }
+    throw Problem.of(json);
+}
+
+/** Lets all views read again. @param {string} [position] of a write that they must show */
+export function refresh(position) {
+    written = position ?? written;
+    changes.set(changes.value + 1);
+}
+
+/** @param {number} millis */
+export const pause = (millis) => new Promise((resolve) => setTimeout(resolve, millis));
+
+/**
+ * Waits for changes until the signal ends it. A hidden tab does not, since all tabs share six connections.
+ * @param {string | undefined} after a position from before the views have read
+ * @param {AbortSignal} signal
+ */
+export async function follow(after, signal) {
+    while (!signal.aborted) {
+        try {
+            if (!document.hidden) {
+                const activity = await send('Activity', 'activity', { query: { after, wait: '20s' } });
+                after = activity.position;
+                if (activity.changed) {
+                    refresh();
+                }
+            }
+        } catch {
+            connection.set('lost');
+            after = undefined;
+        }
+        await pause(1000);
+    }
+}
+
+/**
+ * @template T
+ * @typedef {{data?: T, error?: Error, reveal: (key: string) => void}} Answer
+ */
+
+/**
+ * Reads, and reads again after each change, one request at a time.
+ * @template {keyof Api} T
+ * @param {T} answer
+ * @param {string} path empty to read nothing
+ * @param {Options & {everyMillis?: number}} options with `everyMillis` for what changes without a commit
+ * @returns {Answer<Api[T]>}
+ */
+export function useApi(answer, path, options = {}) {
+    const id = JSON.stringify([path, options]);
+    const [revealed, setRevealed] = useState({ id: '', key: '' });
+    const [state, setState] = useState(/** @type {{id: string, data?: Api[T], error?: Error}} */ ({ id: '' }));
+    const reveal = revealed.id === id ? revealed.key : undefined;
+    const latest = useRef({});
+    useEffect(() => {
+        const run = (latest.current = { wanted: 0 });
+        const read = async () => {
+            if (!path || run.wanted++ > 0) {
+                return;
+            }
+            const result = await send(answer, path, { ...options, query: { ...options.query, reveal } }).then(
+                (data) => ({ data }),
+                (error) => ({ error }),
+            );
+            if (latest.current === run) {
+                const isStale = run.wanted > 1;
+                setState({ id, ...result });
+                run.wanted = 0;
+                if (isStale) {
+                    read();
+                }
+            }
+        };
+        const timer = options.everyMillis && setInterval(() => document.hidden || read(), options.everyMillis);
+        changes.addEventListener('change', read);
+        read();
+        return () => {
+            latest.current = {};
+            clearInterval(timer);
+            changes.removeEventListener('change', read);
+        };
+    }, [id, reveal]);
+    return { ...(state.id === id && state), reveal: (key) => setRevealed({ id, key }) };
+}
+
+/** Returns the grant that the user lacks to write there, if any. @param {string[]} namespace */
+export function useMissingGrant(namespace) {
+    return useApi('MissingRight', 'rights', { query: { namespace, right: 'WRITE' } }).data?.missing;
+}
+
+/** Returns the stored text of a key, which the user has asked for. @param {string} namespaceName @param {string} keyName */
+export async function wholeValue(namespaceName, keyName) {
+    return (await send('Key', 'keys/-/-', { query: { namespaceName, keyName, reveal: keyName } })).value;
+}

@@ -1,0 +1,144 @@
+// The frame of the console: login, navigation, and the view that the address names.
+import { Shared, h, render, useEffect, useLayoutEffect } from './preact.js';
+import { connection, follow, useApi } from './api.js';
+import { draft, setDraft } from './draft.js';
+import { completeLogin, logInAtProvider, provider, session, setToken } from './session.js';
+import { Form, address, all, button, field, go, link, muted, note, submit } from './ui.js';
+import { Access } from './views/access.js';
+import { Arrival } from './views/arrival.js';
+import { Browse } from './views/browse.js';
+import { Cluster } from './views/cluster.js';
+import { Compare } from './views/compare.js';
+import { Difference, History, Rollback } from './views/history.js';
+import { Review } from './views/review.js';
+import { Pending, Rollout, Rollouts } from './views/rollouts.js';
+import { Search } from './views/search.js';
+import { TextEditor } from './views/text.js';
+import { Tree } from './views/tree.js';
+
+/** @type {Map<string, import('preact').FunctionComponent<import('./ui.js').ViewProps>>} */
+const VIEWS = new Map(
+    Object.entries({
+        browse: Browse,
+        search: Search,
+        text: TextEditor,
+        draft: Review,
+        arrival: Arrival,
+        history: History,
+        difference: Difference,
+        rollback: Rollback,
+        compare: Compare,
+        rollouts: Rollouts,
+        rollout: Rollout,
+        pending: Pending,
+        cluster: Cluster,
+        access: Access,
+    }),
+);
+
+await completeLogin();
+const hash = new Shared(location.hash);
+addEventListener('hashchange', () => completeLogin().then(() => hash.set(location.hash)));
+render(
+    h(() => (session.use().token ? h(Console, { key: session.value.token }) : h(Login, null)), null),
+    document.getElementById('app') ?? document.body,
+);
+
+function Login() {
+    const { notice } = session.use();
+    return h(
+        'main',
+        { class: 'login' },
+        h('h1', null, 'Confab'),
+        notice && note('warn', notice),
+        draft.value.length > 0 && note('info', 'Your draft is kept.'),
+        provider.issuer && h(Form, { onSubmit: logInAtProvider }, submit(`Log in at ${new URL(provider.issuer).host}`)),
+        h(
+            Form,
+            { onSubmit: ({ token }) => setToken(token.trim().replace(/^Bearer +/i, '')) },
+            field('Token', { name: 'token', type: 'password', required: true, pattern: '[ -~]+' }),
+            submit('Log in with this token'),
+        ),
+        muted('Paste an access token, or a line of one of the node’s token files. It stays in this tab.'),
+    );
+}
+
+function Console() {
+    const [, name, query] = hash.use().match(/^#\/(\w+)\??(.*)/) ?? ['', 'browse', ''];
+    const at = Object.fromEntries(new URLSearchParams(query));
+    const View = VIEWS.get(name) ?? (() => note('bad', 'There is no such page. ', link('Browse the namespaces', 'browse')));
+    useEffect(() => {
+        const stop = new AbortController();
+        follow(undefined, stop.signal);
+        return () => stop.abort();
+    }, []);
+    useLayoutEffect(() => {
+        document.title = `${at.ns ?? name} · Confab`;
+        document.querySelector('main')?.focus({ preventScroll: true });
+        scrollTo(0, 0);
+    }, [hash.value]);
+    return all(
+        h(Header, { view: name }),
+        h(ConnectionNotice, null),
+        h(
+            'div',
+            { class: 'page' },
+            h('nav', { 'aria-label': 'Namespaces', class: 'tree' }, h(Tree, { current: at.ns ?? '' })),
+            h('main', { tabIndex: -1 }, h(View, { key: hash.value, at })),
+        ),
+    );
+}
+
+/** @param {{view: string}} props */
+function Header({ view }) {
+    const cluster = useApi('Head', 'head').data?.cluster;
+    const user = useApi('Caller', 'caller').data?.principals[0];
+    const unsaved = draft.use().length;
+    const tabs = ['Browse', 'Compare', 'Rollouts', 'Pending', 'Cluster', 'Access', 'Draft'].map((title) => {
+        const name = title.toLowerCase();
+        return h(
+            'a',
+            { href: address(name), 'aria-current': name === view && 'page' },
+            title,
+            name === 'draft' && unsaved > 0 && h('b', null, unsaved),
+        );
+    });
+    const logOut = () => {
+        if (unsaved === 0 || confirm('Discard your draft and log out?')) {
+            setDraft([]);
+            setToken('');
+        }
+    };
+    return h(
+        'header',
+        null,
+        h('strong', null, 'Confab ', h('span', null, cluster)),
+        h('nav', { 'aria-label': 'Views' }, tabs),
+        h(
+            Form,
+            { onSubmit: ({ text }) => go('search', { text }) },
+            h('input', {
+                type: 'search',
+                name: 'text',
+                required: true,
+                autocomplete: 'off',
+                placeholder: 'Search keys and values',
+                'aria-label': 'Search keys and values',
+            }),
+        ),
+        muted(user),
+        button('Log out', logOut),
+    );
+}
+
+function ConnectionNotice() {
+    const state = connection.use();
+    return state === 'ready'
+        ? null
+        : note(
+              'warn',
+              state === 'lost'
+                  ? 'This page does not follow changes at the moment. Trying again…'
+                  : 'The node has no contact with a leader, so what you see may be old. See Cluster.',
+          );
+}

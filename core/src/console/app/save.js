@@ -1,0 +1,56 @@
+// Makes a write, and finds out what became of it if its answer is lost.
+import { Problem, pause, refresh, send } from './api.js';
+
+const ATTEMPTS_MAX = 30;
+
+/** @typedef {{revision?: number, rollout?: string}} Saved */
+
+/**
+ * The reason gets a random mark, by which the write can be found.
+ * @param {{path: string, namespace: string, reason: string} & import('./api.js').Options} write
+ * @param {(text: string) => void} report
+ * @returns {Promise<Saved>}
+ */
+export async function save({ path, namespace, reason, ...options }, report) {
+    const mark = `[${crypto.getRandomValues(new Uint32Array(1))[0].toString(36)}]`;
+    const request = { ...options, query: { ...options.query, because: `${mark} ${reason}` } };
+    try {
+        const answer = await send(path === 'rollouts' ? 'RolloutStarted' : 'Written', path, request);
+        refresh(answer.position);
+        return 'id' in answer ? { rollout: answer.id } : { revision: answer.revision };
+    } catch (error) {
+        refresh();
+        if (!Problem.is(error, 'lost', 'outcome-unknown', 'internal')) {
+            throw error;
+        }
+        report('It is unknown whether this was saved. Finding out…');
+        return await findOut(namespace, mark);
+    } finally {
+        report('');
+    }
+}
+
+/** @param {string} namespace @param {string} mark */
+async function findOut(namespace, mark) {
+    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+        await pause(2000);
+        const found = await find(namespace, mark).catch(() => undefined);
+        if (found === null) {
+            throw new Error('It has not been saved. Nothing is lost here, so you can try again.');
+        } else if (found) {
+            return found;
+        }
+    }
+    throw new Error(`It is still unknown whether this was saved. When a node answers, look for ${mark} in the history.`);
+}
+
+/** @param {string} namespaceName @param {string} mark @returns {Promise<Saved | null>} */
+async function find(namespaceName, mark) {
+    refresh((await send('Head', 'head', { query: { sync: true, history: true } })).position);
+    /** @param {{reason: string}} made */
+    const isOwn = (made) => made.reason.includes(mark);
+    const rollout = (await send('Rollouts', 'rollouts')).rollouts.find(isOwn);
+    const pending = (await send('PendingList', 'pending')).pending.find(isOwn);
+    const made = rollout ?? pending ?? (await send('History', 'history/-', { query: { namespaceName, last: 100 } })).commits.find(isOwn);
+    return made ? { revision: made.revision, rollout: rollout?.id } : null;
+}

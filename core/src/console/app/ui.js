@@ -1,0 +1,146 @@
+// The parts that views are made of. All texts go into text nodes, so what users wrote stays text.
+import { Fragment, h, useLayoutEffect, useRef, useState } from './preact.js';
+import { queryText, refresh } from './api.js';
+
+/** @typedef {{at: Record<string, string>}} ViewProps the parameters of the address */
+
+/** @param {string} view @param {Query} query */
+export const address = (view, query = {}) => `#/${view}?${queryText(query)}`.replace(/\?$/, '').replaceAll('%2F', '/');
+
+/** @param {string} view @param {Query} query */
+export function go(view, query = {}) {
+    location.hash = address(view, query);
+}
+
+/** @param {Children} text @param {string} view @param {Query} query */
+export const link = (text, view, query = {}) => h('a', { href: address(view, query) }, text);
+
+/** @param {Children[]} children */
+export const all = (...children) => h(Fragment, null, ...children);
+
+/** @param {Children[]} children */
+export const row = (...children) => h('div', { class: 'row' }, ...children);
+
+/** @param {Children[]} children */
+export const muted = (...children) => h('div', { class: 'muted' }, ...children);
+
+/** @param {'good' | 'warn' | 'bad' | 'info'} tone @param {Children[]} children */
+export const note = (tone, ...children) => h('div', { class: `note ${tone}`, role: tone === 'bad' ? 'alert' : 'status' }, ...children);
+
+/** @param {'good' | 'warn' | 'bad' | 'info'} tone @param {string} text */
+export const badge = (tone, text) => h('span', { class: `badge ${tone}` }, text);
+
+/** @param {string} text @param {() => void} onClick @param {import('preact').ButtonHTMLAttributes<HTMLButtonElement>} more */
+export const button = (text, onClick, more = {}) => h('button', { type: 'button', onClick, ...more }, text);
+
+/** @param {string} label @param {import('preact').InputHTMLAttributes<HTMLInputElement>} input */
+export const field = (label, input) => h('label', { class: 'field' }, label, h('input', { autocomplete: 'off', ...input }));
+
+/** @param {string} label @param {import('preact').TextareaHTMLAttributes<HTMLTextAreaElement>} input */
+export const area = (label, input) => h('label', { class: 'field' }, label, h('textarea', { spellcheck: false, ...input }));
+
+/** @param {number} number @param {string} noun */
+export const count = (number, noun) => `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
+
+/** @param {string} instant */
+export const time = (instant) =>
+    h('time', { dateTime: instant, title: instant }, new Date(instant).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' }));
+
+/** @param {Api['Authorship']} made */
+export const authorship = (made) => (made.time ? all(made.author, muted(time(made.time))) : muted(`revision ${made.revision}`));
+
+/** Links to the first and the next page. @param {string} view @param {Query} at @param {string} name @param {string | number} [next] */
+export const pages = (view, at, name, next) =>
+    row(at[name] && link('First page', view, { ...at, [name]: null }), next && link('Next page', view, { ...at, [name]: next }));
+
+/** On a phone each row becomes a card. @param {string[]} titles @param {Children[][]} rows @param {string} ifEmpty */
+export function table(titles, rows, ifEmpty = '') {
+    if (rows.length === 0) {
+        return h('p', { class: 'empty' }, ifEmpty);
+    }
+    const body = rows.map((cells) =>
+        h(
+            'tr',
+            null,
+            cells.map((cell, i) => h('td', { 'data-title': titles[i] }, h('div', null, cell))),
+        ),
+    );
+    return h(
+        'table',
+        null,
+        h(
+            'thead',
+            null,
+            h(
+                'tr',
+                null,
+                titles.map((title) => h('th', null, title)),
+            ),
+        ),
+        h('tbody', null, body),
+    );
+}
+
+/**
+ * @template T
+ * @param {import('./api.js').Answer<T>} answer
+ * @param {(data: T) => Children} show
+ */
+export function loaded({ data, error }, show) {
+    if (error) {
+        return note(
+            'bad',
+            error.message,
+            ' ',
+            button('Try again', () => refresh()),
+        );
+    }
+    return data ? all(show(data)) : h('p', { class: 'loading', role: 'status' }, 'Loading…');
+}
+
+/**
+ * A form that is submitted once at a time, and shows why that failed.
+ * @param {{onSubmit: (fields: Record<string, string>) => unknown, children?: Children}} props
+ */
+export function Form({ onSubmit, children }) {
+    const [error, setError] = useState('');
+    const [isBusy, setBusy] = useState(false);
+    /** @param {Event} event */
+    async function submit(event) {
+        event.preventDefault();
+        if (isBusy) {
+            return;
+        }
+        const fields = [...new FormData(/** @type {HTMLFormElement} */ (event.target))].map(([name, value]) => [name, String(value)]);
+        setError('');
+        setBusy(true);
+        try {
+            await onSubmit(Object.fromEntries(fields));
+        } catch (failure) {
+            setError(failure instanceof Error ? failure.message : String(failure));
+        }
+        setBusy(false);
+    }
+    return h('form', { onSubmit: submit, 'aria-busy': isBusy }, children, error && note('bad', error));
+}
+
+/** @param {string} text @param {boolean} disabled */
+export const submit = (text, disabled = false) => h('button', { class: 'primary', disabled }, text);
+
+/** @param {{title: string, action: string, onSubmit: (fields: Record<string, string>) => unknown, onClose: () => void, children?: Children}} props */
+export function Dialog({ title, action, onSubmit, onClose, children }) {
+    const ref = useRef(/** @type {HTMLDialogElement | null} */ (null));
+    useLayoutEffect(() => ref.current?.showModal(), []);
+    const close = () => ref.current?.close();
+    /** @param {Record<string, string>} fields */
+    const submitAndClose = async (fields) => {
+        await onSubmit(fields);
+        close();
+    };
+    return h(
+        'dialog',
+        { ref, onClose, 'aria-label': title },
+        h('h2', null, title),
+        h(Form, { onSubmit: submitAndClose }, children, row(submit(action), button('Close', close))),
+    );
+}

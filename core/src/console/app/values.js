@@ -1,0 +1,72 @@
+// Values, differences and dry runs as people read them.
+import { h, useState } from './preact.js';
+import { Problem } from './api.js';
+import { all, badge, button, link, muted, note, table, time } from './ui.js';
+
+const ROWS_MAX = 50;
+
+/** @typedef {(key: string) => void} Reveal */
+
+/** @param {string} text */
+export const isHidden = (text) => text.includes('<hidden>');
+
+/** @param {string} text */
+export const isSealed = (text) => text === '<sealed>';
+
+/** @param {string} key @param {string | undefined} text @param {Reveal} reveal */
+export function value(key, text, reveal) {
+    if (!text) {
+        return muted(text === undefined ? 'none' : 'empty');
+    } else if (isSealed(text)) {
+        return badge('info', 'sealed');
+    }
+    const code = h(
+        'code',
+        { class: 'value', tabIndex: text.length > 200 || text.includes('\n') ? 0 : undefined },
+        text.replaceAll('<hidden>', '••••••'),
+    );
+    return all(code, isHidden(text) && button('Show', () => reveal(key), { class: 'small', 'aria-label': `Show ${key}` }));
+}
+
+/** @param {{changes: Api['Change'][], reveal: Reveal, sealed?: boolean, titles?: string[], name?: (change: Api['Change']) => Children}} props */
+export function Changes({ changes, reveal, sealed, titles = ['Before', 'After'], name = (change) => h('code', null, change.key) }) {
+    const [shown, setShown] = useState(ROWS_MAX);
+    /** @param {string} tone @param {string} key @param {string} [text] */
+    const side = (tone, key, text) => h('div', { class: tone }, value(key, sealed && text === '' ? '<sealed>' : text, reveal));
+    const rows = changes
+        .slice(0, shown)
+        .map((change) => [name(change), side('old', change.key, change.before), side('new', change.key, change.after)]);
+    return h(
+        'div',
+        { class: 'changes' },
+        table(['Key', ...titles], rows, 'No value differs.'),
+        changes.length > shown && button(`Show more of ${changes.length}`, () => setShown(4 * shown)),
+    );
+}
+
+/** @param {Api['Difference'][]} list @param {Reveal} reveal */
+export function differences(list, reveal) {
+    return list.map(({ namespace, changes, sealed }) =>
+        h(
+            'section',
+            { key: namespace },
+            h('h2', null, link(namespace, 'browse', { ns: namespace })),
+            h(Changes, { changes, sealed, reveal }),
+        ),
+    );
+}
+
+/** What stands against a write, and what it would end. @param {Api['Tried']} tried */
+export function verdict(tried) {
+    const refusal = tried.denial ?? tried.refusal;
+    return all(
+        refusal ? note('bad', Problem.of(refusal).message) : note('good', 'The schema and the limits accept this.'),
+        tried.abortedRollouts.map(({ id, author }) =>
+            note('warn', 'This aborts ', link(`rollout ${id}`, 'rollout', { id }), ` of ${author}.`),
+        ),
+        tried.openRollouts.map(({ id }) => note('info', link(`Rollout ${id}`, 'rollout', { id }), ' goes on, so some keep its values.')),
+        tried.endedTemporaryValues?.map(({ key, author, due }) =>
+            note('warn', `This ends the temporary value of ${key}, which ${author} set until `, time(due), '.'),
+        ),
+    );
+}

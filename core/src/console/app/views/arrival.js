@@ -1,0 +1,40 @@
+// Which nodes have a revision, and what they make of it.
+import { h } from '../preact.js';
+import { useApi } from '../api.js';
+import { all, badge, count, link, loaded, note, row, table } from '../ui.js';
+
+/** @param {import('../ui.js').ViewProps} props */
+export function Arrival({ at: { revision, ns } }) {
+    const adoption = useApi('Adoption', 'adoption', { query: { revision }, everyMillis: 5000 });
+    return all(
+        h('h1', null, `Saved as revision ${revision}`),
+        loaded(adoption, ({ applied, rejecting, pending, silent, vanished = [], restarts }) => {
+            const rejections = Object.entries(rejecting);
+            const total = applied.length + rejections.length + pending.length + silent.length;
+            const rows = [
+                ...rejections.map(([node, why]) => [node, badge('bad', 'rejects it'), why]),
+                ...restarts.map((each) => [
+                    each.node,
+                    badge('warn', 'needs a restart'),
+                    `${each.bean} takes ${each.key} of ${each.namespace} only at the start`,
+                ]),
+                ...pending.map((node) => [node, badge('info', 'not yet'), '']),
+                ...[...silent, ...vanished].map((node) => [
+                    node,
+                    badge('warn', 'does not answer'),
+                    'It may be running without the change.',
+                ]),
+                ...applied.map((node) => [node, badge('good', 'applied'), '']),
+            ];
+            return [
+                note(
+                    applied.length === total ? 'good' : 'warn',
+                    `Applied by ${applied.length} of ${count(total, 'node')}.`,
+                    rejections.length > 0 && ' A node that rejects a value keeps its last good one, and may fail at its next start.',
+                ),
+                table(['Node', 'State', 'Details'], rows),
+            ];
+        }),
+        ns && row(link(`Back to ${ns}`, 'browse', { ns }), link('Roll it back', 'rollback', { ns, to: Number(revision) - 1 })),
+    );
+}

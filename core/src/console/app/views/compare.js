@@ -1,0 +1,84 @@
+// What differs between two environments, and copying from one into the draft.
+import { h, useState } from '../preact.js';
+import { useApi, useMissingGrant, wholeValue } from '../api.js';
+import { addToDraft, draft } from '../draft.js';
+import { Form, all, count, field, go, link, loaded, muted, note, pages, row, submit } from '../ui.js';
+import { Changes, isHidden, isSealed } from '../values.js';
+
+/** @param {import('../ui.js').ViewProps} props */
+export function Compare({ at }) {
+    const { from, to, start } = at;
+    const found = useApi('Comparisons', from && to ? 'comparisons' : '', { query: { from, to, start } });
+    return all(
+        h('h1', null, 'Compare'),
+        h(
+            Form,
+            { onSubmit: (given) => go('compare', { from: given.from.replace(/\/$/, ''), to: given.to.replace(/\/$/, '') }) },
+            row(
+                field('Source', { name: 'from', defaultValue: from, required: true, placeholder: 'staging' }),
+                field('Target', { name: 'to', defaultValue: to, required: true, placeholder: 'prod' }),
+                submit('Compare'),
+            ),
+        ),
+        from && to
+            ? loaded(found, (page) => [
+                  page.differences.length === 0 && note('good', 'Both have the same values.'),
+                  page.differences.map((difference) =>
+                      h(Pair, { key: difference.namespace, difference, base: page.position, reveal: found.reveal }),
+                  ),
+                  pages('compare', at, 'start', page.next),
+              ])
+            : h('p', { class: 'empty' }, 'Name two namespaces. Those below them are compared too.'),
+    );
+}
+
+/** @param {{difference: Api['Difference'], base: string, reveal: import('../values.js').Reveal}} props */
+function Pair({ difference: { namespace, to: source, sealed, changes: list }, base, reveal }) {
+    const missing = useMissingGrant([namespace]);
+    const [chosen, choose] = useState(/** @type {string[]} */ ([]));
+    const drafted = draft.use().filter((change) => change.namespace === namespace).length;
+    const obstacle = missing ?? (sealed && 'Sealed values always differ, and cannot be copied');
+
+    /** A masked value is fetched whole, so that no mask is copied. */
+    async function copy() {
+        const copies = list
+            .filter(({ key }) => chosen.includes(key))
+            .map(async ({ key, after }) => ({
+                namespace,
+                key,
+                base,
+                value: after && isHidden(after) ? await wholeValue(source, key) : (after ?? null),
+            }));
+        addToDraft(await Promise.all(copies));
+        choose([]);
+    }
+
+    /** @param {Api['Change']} change */
+    const name = ({ key, after = '' }) =>
+        h(
+            'label',
+            null,
+            h('input', {
+                type: 'checkbox',
+                disabled: Boolean(obstacle) || isSealed(after),
+                checked: chosen.includes(key),
+                onChange: () => choose(chosen.includes(key) ? chosen.filter((other) => other !== key) : [...chosen, key]),
+            }),
+            h('code', null, key),
+        );
+    return h(
+        'section',
+        { class: 'card' },
+        h(
+            Form,
+            { onSubmit: copy },
+            h('h2', null, namespace),
+            h(Changes, { changes: list, reveal, name, titles: [namespace, source] }),
+            row(
+                submit('Copy the chosen keys into the draft', chosen.length === 0),
+                muted(obstacle),
+                drafted > 0 && link(`Review ${count(drafted, 'change')}`, 'draft'),
+            ),
+        ),
+    );
+}

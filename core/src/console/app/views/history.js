@@ -1,0 +1,87 @@
+// The past of a namespace or key, and the way back to it.
+import { h, useState } from '../preact.js';
+import { useApi } from '../api.js';
+import { save } from '../save.js';
+import { Form, all, badge, field, go, link, loaded, muted, note, pages, row, submit, time } from '../ui.js';
+import { Changes, differences, verdict } from '../values.js';
+import { pathTitle } from './tree.js';
+
+/** @param {import('../ui.js').ViewProps} props */
+export function History({ at }) {
+    const { ns, key, upTo } = at;
+    const page = useApi('History', 'history/-', { query: { namespaceName: ns, key, upTo, pageBytes: 200_000 } });
+    /** @param {Api['History']['commits'][number]} commit */
+    const card = ({ revision, author, reason, rolledBackBy, ...commit }) =>
+        h(
+            'section',
+            { class: 'card', key: revision },
+            row(
+                h('h2', null, `Revision ${revision}`),
+                author,
+                muted(time(commit.time)),
+                rolledBackBy && badge('info', `undone by ${rolledBackBy}`),
+            ),
+            reason && h('p', null, reason),
+            h(Changes, { changes: commit.changes, reveal: page.reveal }),
+            row(
+                link('Roll back to before this', 'rollback', { ns, key, to: revision - 1 }),
+                link('Compare with now', 'difference', { ns, from: revision }),
+                link('Who has it', 'arrival', { ns, revision }),
+            ),
+        );
+    return all(
+        pathTitle(ns, key ? `History of ${key} in ` : 'History of '),
+        moments(at),
+        loaded(page, ({ commits, next }) => [
+            commits.length > 0 ? commits.map(card) : h('p', { class: 'empty' }, 'The history has no change of this.'),
+            pages('history', at, 'upTo', next),
+        ]),
+    );
+}
+
+/** @param {import('../ui.js').ViewProps} props */
+export function Difference({ at }) {
+    const found = useApi('Difference', 'differences/-', { query: { namespaceName: at.ns, from: at.from, to: at.to } });
+    return all(
+        pathTitle(at.ns, 'Two moments of '),
+        moments(at),
+        loaded(found, (data) => [
+            h(Changes, { changes: data.changes, reveal: found.reveal, titles: [data.from, data.to] }),
+            row(link(`Roll back to ${at.from}`, 'rollback', { ns: at.ns, to: at.from })),
+        ]),
+    );
+}
+
+/** @param {import('../ui.js').ViewProps} props */
+export function Rollback({ at: { ns, key, to } }) {
+    const body = { to, keys: key ? [key] : undefined };
+    const tried = useApi('Tried', 'rollbacks/-', { query: { namespaceName: ns, dryRun: true }, body });
+    const [progress, report] = useState('');
+    /** @param {Record<string, string>} fields */
+    async function onSubmit({ reason }) {
+        const { revision } = await save(
+            { path: 'rollbacks/-', query: { namespaceName: ns }, body, ifMatch: tried.data?.position, namespace: ns, reason },
+            report,
+        );
+        go('arrival', { ns, revision });
+    }
+    return all(
+        h('h1', null, `Roll ${key ?? ns} back to ${to}`),
+        progress ? note('warn', progress) : loaded(tried, (data) => [differences(data.differences, tried.reveal), verdict(data)]),
+        h(Form, { onSubmit }, field('Reason', { name: 'reason' }), submit('Roll back', !tried.data?.accepted)),
+    );
+}
+
+/** @param {Record<string, string>} at */
+function moments({ ns, from, to }) {
+    return h(
+        Form,
+        { onSubmit: (given) => go('difference', { ns, from: given.from, to: given.to || null }) },
+        row(
+            field('From', { name: 'from', defaultValue: from, required: true }),
+            field('To', { name: 'to', defaultValue: to, placeholder: 'now' }),
+            submit('Show the difference'),
+        ),
+        muted('A revision, a label, or a time such as 2026-12-24T18:00:00Z.'),
+    );
+}

@@ -1,0 +1,156 @@
+// Shows what the draft would do, and saves it.
+import { h, useState } from '../preact.js';
+import { Problem, send, useApi } from '../api.js';
+import { draft, draftOf, setDraft } from '../draft.js';
+import { save } from '../save.js';
+import { Form, all, button, field, go, link, loaded, note, row, submit } from '../ui.js';
+import { differences, verdict } from '../values.js';
+
+const MODES = { now: 'Now', temporary: 'For a time', scheduled: 'At a time', rollout: 'As a rollout' };
+
+/** @typedef {{mode: string, duration: string, at: string, steps: string, observe: string, audience: string}} Timing */
+
+export function Review() {
+    const list = draft.use();
+    return all(
+        h('h1', null, 'Draft'),
+        list.length > 0
+            ? h(Unsaved, { list })
+            : h('p', { class: 'empty' }, 'Your draft is empty. Edit a value under Browse, and it appears here.'),
+    );
+}
+
+/** @param {{list: import('../draft.js').Change[]}} props */
+function Unsaved({ list }) {
+    const [timing, setTiming] = useState({ mode: 'now', duration: '30m', at: '', steps: '1, 50%', observe: '5m', audience: 'nodes' });
+    const [progress, report] = useState('');
+    const isRollout = timing.mode === 'rollout';
+    const query = { dryRun: true };
+    const tried = useApi('Tried', 'transactions', { query, body: transaction(list) });
+    const plan = useApi('RolloutStarted', isRollout ? 'rollouts' : '', { query, body: rollout(list, timing) });
+    const refusal = tried.data?.refusal;
+    const isOutdated = Problem.is(refusal ? Problem.of(refusal) : tried.error, 'conflict', 'other-epoch');
+    const removesForGood = timing.mode === 'temporary' && list.some((change) => change.value === null);
+
+    /** @param {Record<string, string>} fields */
+    async function onSubmit({ reason }) {
+        const write = isRollout
+            ? { path: 'rollouts', body: rollout(list, timing), ifMatch: tried.data?.position }
+            : { path: 'transactions', body: transaction(list, timing) };
+        const saved = await save({ ...write, namespace: list[0].namespace, reason }, report);
+        setDraft(draft.value.filter((change) => !list.includes(change)));
+        if (timing.mode === 'scheduled') {
+            go('pending');
+        } else if (saved.rollout) {
+            go('rollout', { id: saved.rollout });
+        } else {
+            go('arrival', { revision: saved.revision, ns: list[0].namespace });
+        }
+    }
+
+    const drops = list.map((change) =>
+        button(`${change.key} ×`, () => setDraft(list.filter((other) => other !== change)), {
+            class: 'small',
+            title: change.namespace,
+            'aria-label': `Take ${change.key} of ${change.namespace} out of the draft`,
+        }),
+    );
+    return all(
+        row(drops),
+        progress
+            ? note('warn', progress)
+            : isOutdated
+              ? conflict(refusal?.namespace ?? list[0].namespace)
+              : loaded(tried, (data) => [differences(data.differences, tried.reveal), (!isRollout || !data.accepted) && verdict(data)]),
+        h(
+            Form,
+            { onSubmit },
+            h(TimingFields, { timing, setTiming }),
+            isRollout &&
+                loaded(plan, (data) => [
+                    'accepted' in data && tried.data?.accepted && verdict(data),
+                    h(
+                        'ul',
+                        null,
+                        data.plan.map((line) => h('li', null, line)),
+                    ),
+                ]),
+            removesForGood && note('bad', 'A removal cannot be temporary. Take it out of the draft, or save now.'),
+            field('Reason', { name: 'reason', required: true }),
+            row(
+                submit('Save', !tried.data?.accepted || removesForGood),
+                button('Discard the draft', () => confirm('Discard the whole draft?') && setDraft([])),
+            ),
+        ),
+    );
+}
+
+/** @param {string} ns */
+function conflict(ns) {
+    const rebase = async () => {
+        const { position } = await send('Head', 'head');
+        setDraft(draft.value.map((change) => ({ ...change, base: position })));
+    };
+    return note(
+        'warn',
+        `${ns} was changed after you began. Nothing is overwritten, and your draft is kept.`,
+        h(Form, { onSubmit: rebase }, row(submit('Compare my draft with the new values'), link('See what changed', 'history', { ns }))),
+    );
+}
+
+/** @param {{timing: Timing, setTiming: (timing: Timing) => void}} props */
+function TimingFields({ timing, setTiming }) {
+    /** @param {keyof Timing} name @param {Record<string, string>} choices */
+    const choice = (name, choices) =>
+        row(
+            Object.entries(choices).map(([id, title]) =>
+                h(
+                    'label',
+                    null,
+                    h('input', { type: 'radio', name, checked: timing[name] === id, onChange: () => setTiming({ ...timing, [name]: id }) }),
+                    title,
+                ),
+            ),
+        );
+    /** @param {string} label @param {keyof Timing} name */
+    const input = (label, name, type = 'text') =>
+        field(label, {
+            type,
+            required: true,
+            value: timing[name],
+            onInput: (event) => setTiming({ ...timing, [name]: event.currentTarget.value }),
+        });
+    return h(
+        'fieldset',
+        null,
+        h('legend', null, 'When'),
+        choice('mode', MODES),
+        timing.mode === 'temporary' && input('For how long, such as 30m or 8h', 'duration'),
+        timing.mode === 'scheduled' && input('In your time zone', 'at', 'datetime-local'),
+        timing.mode === 'rollout' && [
+            choice('audience', { nodes: 'Node by node', requests: 'To a share of requests' }),
+            row(input('Steps', 'steps'), input('Observe each for', 'observe')),
+        ],
+    );
+}
+
+/** @param {import('../draft.js').Change[]} list @param {Timing} [timing] @returns {Api['Transaction']} */
+function transaction(list, timing) {
+    const expiresAfter = timing?.mode === 'temporary' ? timing.duration : undefined;
+    const conditions = new Map(list.map(({ namespace, base }) => [base + namespace, { namespace, unchangedSince: base }]));
+    return {
+        conditions: [...conditions.values()],
+        changes: list.map(({ namespace, key, value: text }) =>
+            text === null ? { namespace, key, remove: true } : { namespace, key, value: text, expiresAfter },
+        ),
+        effectiveAt: timing?.mode === 'scheduled' ? new Date(timing.at).toISOString() : undefined,
+    };
+}
+
+/** @param {import('../draft.js').Change[]} list @param {Timing} timing @returns {Api['RolloutStart']} */
+function rollout(list, { steps, observe, audience }) {
+    const namespaces = Object.fromEntries(
+        [...new Set(list.map((change) => change.namespace))].map((name) => [name, { values: draftOf(name) }]),
+    );
+    return { namespaces, steps: steps.split(',').map((step) => step.trim()), observe, requests: audience === 'requests' };
+}

@@ -1,0 +1,171 @@
+// What the cluster is about to do by itself: rollouts, temporary values and scheduled changes.
+import { h, useState } from '../preact.js';
+import { Problem, refresh, send, useApi, useMissingGrant } from '../api.js';
+import { Dialog, all, badge, button, count, field, link, loaded, muted, note, pages, row, table, time } from '../ui.js';
+import { differences, value } from '../values.js';
+
+const TONES = /** @type {const} */ ({ running: 'info', paused: 'warn', promoted: 'good', aborted: 'bad' });
+const PENDING_MAX = 50;
+
+export function Rollouts() {
+    return all(
+        h('h1', null, 'Rollouts'),
+        loaded(useApi('Rollouts', 'rollouts'), ({ rollouts }) =>
+            table(
+                ['Rollout', 'Progress', 'Namespaces', 'Started', 'Reason'],
+                rollouts.map((each) => [
+                    link(each.id, 'rollout', { id: each.id }),
+                    badge(TONES[each.phase], each.progress),
+                    each.namespaces.join(', '),
+                    all(each.author, muted(time(each.started))),
+                    each.reason,
+                ]),
+                'There is no rollout. Start one when you save a draft.',
+            ),
+        ),
+    );
+}
+
+/** @param {import('../ui.js').ViewProps} props */
+export function Rollout({ at: { id } }) {
+    const path = `rollouts/${encodeURIComponent(id)}`;
+    const found = useApi('Rollout', path);
+    const isOpen = found.data?.phase === 'running' || found.data?.phase === 'paused';
+    const evidence = useApi('Evidence', isOpen ? `${path}/evidence` : '', { everyMillis: 3000 });
+    const missing = useMissingGrant(found.data?.namespaces ?? []);
+    /** @param {string} title @param {string} effect */
+    const action = (title, effect) =>
+        h(Action, { key: title, title, effect, missing, path: `${path}/actions/${title.toLowerCase()}`, method: 'POST' });
+    return all(
+        h('h1', null, `Rollout ${id}`),
+        loaded(found, (rollout) => [
+            row(badge(TONES[rollout.phase], rollout.phase), rollout.author, muted(time(rollout.started)), rollout.reason),
+            steps(rollout),
+            rollout.note && note('info', rollout.note),
+            Boolean(rollout.cutOffHolders?.length) &&
+                note('warn', `These nodes do not answer, and may still have the new values: ${rollout.cutOffHolders?.join(', ')}`),
+            isOpen && [
+                row(
+                    rollout.phase === 'paused' ? action('Resume', 'It goes on by itself.') : action('Pause', 'It stays at this step.'),
+                    action('Advance', 'It takes the next step now; after the last one it is promoted.'),
+                    action('Promote', 'Everybody gets the new values now.'),
+                    action('Abort', 'Everybody gets the old values back.'),
+                    muted(missing),
+                ),
+                h('h2', null, 'Nodes'),
+                loaded(evidence, (data) => holders(rollout, data)),
+            ],
+            differences(rollout.differences, found.reveal),
+        ]),
+    );
+}
+
+/** @param {Api['Rollout']} rollout */
+function steps(rollout) {
+    const names = [
+        ...rollout.steps.map((step) => (/^\d+$/.test(step) ? count(Number(step), 'node') : step.replace(/%$/, `% of ${rollout.audience}`))),
+        'everybody',
+    ];
+    const reached = rollout.phase === 'promoted' ? names.length : rollout.step;
+    return h(
+        'ol',
+        { class: 'steps', 'aria-label': 'Steps' },
+        names.map((name, i) =>
+            h(
+                'li',
+                {
+                    class: i + 1 === reached ? TONES[rollout.phase] : i < reached ? 'good' : '',
+                    'aria-current': i + 1 === reached && 'step',
+                },
+                name,
+            ),
+        ),
+    );
+}
+
+/** @param {Api['Rollout']} rollout @param {Api['Evidence']} evidence */
+function holders({ otherNodes, observationMillis }, { wellMillis, unwell, pending, silent }) {
+    /** @param {string} tone @param {string} node @param {Children[]} state */
+    const tile = (tone, node, ...state) => h('li', { class: tone }, h('strong', null, node), h('div', null, ...state));
+    return h(
+        'ul',
+        { class: 'tiles' },
+        Object.entries(unwell).map(([node, why]) => tile('bad', node, why)),
+        silent.map((node) => tile('warn', node, 'does not answer')),
+        Object.entries(wellMillis).map(([node, millis]) =>
+            tile(
+                'good',
+                node,
+                `well for ${Math.floor(millis / 1000)} of ${observationMillis / 1000} s`,
+                h('progress', { value: millis, max: observationMillis, 'aria-label': `Observation of ${node}` }),
+            ),
+        ),
+        pending.map((node) => tile('info', node, 'is about to get it')),
+        Object.entries(otherNodes).map(([node, why]) => tile('', node, why)),
+    );
+}
+
+/** @param {import('../ui.js').ViewProps} props */
+export function Pending({ at }) {
+    const found = useApi('PendingList', 'pending');
+    const skip = Number(at.skip ?? 0);
+    /** @param {Api['PendingList']['pending'][number]} each */
+    const cells = (each) => [
+        time(each.due),
+        each.namespaces.join(', '),
+        'key' in each
+            ? all(h('code', null, each.key), ' goes back to ', value(each.key, each.restores, found.reveal))
+            : each.changes.join(', '),
+        all(each.author, muted(each.reason)),
+        h(Cancel, { key: each.id, pending: each }),
+    ];
+    return all(
+        h('h1', null, 'Pending changes'),
+        loaded(found, ({ pending }) => [
+            table(
+                ['Due', 'Namespaces', 'Change', 'By', 'Actions'],
+                pending.slice(skip, skip + PENDING_MAX).map(cells),
+                'Nothing is pending. Temporary values and scheduled changes appear here.',
+            ),
+            pages('pending', at, 'skip', pending.length > skip + PENDING_MAX ? skip + PENDING_MAX : undefined),
+        ]),
+    );
+}
+
+/** @param {{pending: Api['Pending']}} props */
+function Cancel({ pending }) {
+    const missing = useMissingGrant(pending.namespaces);
+    const [title, effect] =
+        'key' in pending
+            ? ['Make permanent', 'The temporary value stays, and the earlier one does not return.']
+            : ['Cancel', 'The change does not take effect.'];
+    return all(
+        h(Action, { title, effect, missing, path: 'pending/-', method: 'DELETE', query: { pendingName: pending.id } }),
+        muted(missing),
+    );
+}
+
+/** A button for a write that is confirmed with a reason. @param {{title: string, effect: string, missing?: string, path: string, method: string, query?: Query}} props */
+function Action({ title, effect, missing, path, method, query }) {
+    const [isAsked, ask] = useState(false);
+    /** @param {Record<string, string>} fields */
+    async function onSubmit({ because }) {
+        try {
+            refresh((await send('Written', path, { method, query: { ...query, because } })).position);
+        } catch (error) {
+            throw Problem.is(error, 'lost', 'outcome-unknown', 'internal')
+                ? new Error('It is unknown whether this was done. Close this: the page shows it as soon as a node answers.')
+                : error;
+        }
+    }
+    return all(
+        button(title, () => ask(true), { disabled: Boolean(missing), title: missing }),
+        isAsked &&
+            h(
+                Dialog,
+                { title, action: 'Confirm', onSubmit, onClose: () => ask(false) },
+                h('p', null, effect),
+                field('Reason', { name: 'because' }),
+            ),
+    );
+}

@@ -1,0 +1,22 @@
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
+import dev.confab.gossip.transport.Tls;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** An application that reads two numbers, until its standard input ends. Takes a seed. */
+public final class Orders {
+
+    public static void main(String[] args) throws Exception {
+        Tls tls = Tls.pem(Path.of("node.pem"), Path.of("node.key"), Path.of("ca.pem")).voters("localhost");
+        ConfabOptions.Builder options = ConfabOptions.builder().node("orders-1").seeds(args[0]).tls(tls);
+        options.label("application", "orders").label("zone", "<img src=x>");
+        try (Confab confab = Confab.start(options.build()).awaitReady(Duration.ofMinutes(2))) {
+            for (String key : new String[] {"pool.size", "retries"}) {
+                confab.layered("prod", "acme", "orders").setting(key, Integer.class, 1).onChange((before, now) -> {});
+            }
+            System.out.println("orders-1 is ready");
+            System.in.readAllBytes();
+        }
+    }
+}

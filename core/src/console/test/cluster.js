@@ -1,0 +1,142 @@
+// Three voters and an application, each a process of the packaged jar, behind a proxy with a sub-path.
+import assert from 'node:assert/strict';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import fs from 'node:fs';
+import http from 'node:http';
+import os from 'node:os';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import { startProvider } from './provider.js';
+
+const built = path.resolve('../../cli/target');
+const classPath =
+    process.env.CONSOLE_CLASS_PATH ??
+    path.join(
+        built,
+        fs.readdirSync(built).find((name) => name.endsWith('-cli.jar')),
+    );
+const JAVA = ['-Xmx256m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', classPath];
+const MAIN = 'dev.confab.cli.Main';
+
+/** Below the ports that the system gives to connections. */
+const FIRST_PORT = Number(process.env.CONSOLE_FIRST_PORT ?? 9610);
+
+export class Cluster {
+    home = fs.mkdtempSync(path.join(os.tmpdir(), 'confab-console-'));
+    environment = { PATH: process.env.PATH, HOME: this.home, TMPDIR: this.home };
+    processes = [];
+
+    /** The index of the node to which the proxy leads. */
+    backend = 0;
+
+    /** What happens to the next write: it is `dropped`, or its node is `killed` before the answer gets out. */
+    fault = '';
+
+    async start() {
+        const certificate = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2';
+        await this.run('openssl', `${certificate} -subj /CN=authority -keyout ca.key -out ca.pem`.split(' '));
+        await this.run(
+            'openssl',
+            `${certificate} -subj /CN=localhost -keyout node.key -out node.pem -CA ca.pem -CAkey ca.key -addext basicConstraints=CA:FALSE -addext subjectAltName=DNS:localhost`.split(
+                ' ',
+            ),
+        );
+        this.proxy = http.createServer((request, response) => this.forward(request, response)).listen(0, '127.0.0.1');
+        await once(this.proxy, 'listening');
+        this.url = `http://127.0.0.1:${this.proxy.address().port}/tools/confab/`;
+        const read = (name) => fs.readFileSync(path.join(this.home, name));
+        this.provider = await startProvider({ cert: read('node.pem'), key: read('node.key') }, `${this.url}console/`);
+        const seeds = [0, 1, 2].map((i) => `127.0.0.1:${FIRST_PORT + i}`);
+        const confab = {
+            seeds,
+            'election-timeout': '2s',
+            'write-deadline': '60s',
+            tls: { certificate: 'node.pem', key: 'node.key', authority: 'ca.pem', voters: 'localhost' },
+            tokens: { issuer: this.provider.issuer, audience: 'confab', authority: 'ca.pem', 'name-claim': 'email' },
+            'http-api': { console: true, login: { issuer: this.provider.issuer, 'client-id': 'console' } },
+        };
+        fs.writeFileSync(path.join(this.home, 'confab.json'), JSON.stringify({ confab }));
+        const options = (i) =>
+            `--node=config-${i} --listen=${seeds[i]} --data-directory=${i} --http-api=127.0.0.1:${FIRST_PORT + 3 + i} --label=region=eu --label=zone=eu-${i}`;
+        await Promise.all([0, 1, 2].map((i) => this.launch([MAIN, 'node', '--config=confab.json', ...options(i).split(' ')])));
+        await Promise.all([
+            this.launch([path.resolve('test/Orders.java'), seeds[0]]),
+            this.confab('access grant user:root --everything ADMIN'),
+        ]);
+        await this.confab('access enforce --yes');
+    }
+
+    /** Starts another cluster, of one node, and returns the link that it prints. */
+    async startTrial() {
+        return (await this.launch([MAIN, 'node', '--console', '--listen=127.0.0.1:0', `--http-api=127.0.0.1:${FIRST_PORT + 6}`])).match(
+            /http:\S+/,
+        )[0];
+    }
+
+    confab(line) {
+        return this.run('java', [...JAVA, MAIN, '--config=confab.json', '--timeout=60s', ...line.split(' ')]);
+    }
+
+    /** Sends a request as the administrator. */
+    async api(line, body) {
+        const [method, target] = line.split(' ');
+        const headers = { Authorization: `Bearer ${await this.provider.token('root')}` };
+        const response = await fetch(`http://127.0.0.1:${FIRST_PORT + 3 + this.backend}/v1/${target}`, {
+            method,
+            headers,
+            body: typeof body === 'object' ? JSON.stringify(body) : body,
+        });
+        const json = await response.json();
+        assert.ok(response.ok, `${line}: ${json.detail}`);
+        return json;
+    }
+
+    async stop() {
+        await Promise.all(this.processes.filter((child) => child.kill('SIGKILL')).map((child) => once(child, 'exit')));
+        [this.proxy, this.provider?.server].forEach((server) => server?.close().closeAllConnections());
+        fs.rmSync(this.home, { recursive: true });
+    }
+
+    run(program, words) {
+        return promisify(execFile)(program, words, { cwd: this.home, env: this.environment });
+    }
+
+    launch(words) {
+        const child = spawn('java', [...JAVA, ...words], { cwd: this.home, env: this.environment });
+        this.processes.push(child);
+        let log = '';
+        child.stderr.on('data', (text) => (log += text));
+        return new Promise((resolve, reject) => {
+            child.stdout.on('data', (text) => text.includes('is ready') && resolve(String(text)));
+            child.on('exit', () => reject(new Error(log)));
+        });
+    }
+
+    forward(request, response) {
+        const fault = request.url.includes('because=') && this.fault;
+        const fail = () => response.headersSent || response.writeHead(502).end();
+        if (fault) {
+            this.fault = '';
+        }
+        if (fault === 'dropped' || !request.url.startsWith('/tools/confab/')) {
+            return fail();
+        }
+        const target = {
+            host: '127.0.0.1',
+            port: FIRST_PORT + 3 + this.backend,
+            path: request.url.slice('/tools/confab'.length),
+            method: request.method,
+            headers: request.headers,
+        };
+        const upstream = http.request(target, (answer) => {
+            if (fault === 'killed') {
+                this.processes[this.backend++].kill('SIGKILL');
+                fail();
+            } else {
+                answer.pipe(response.writeHead(answer.statusCode, answer.headers));
+            }
+        });
+        request.pipe(upstream.on('error', fail));
+    }
+}

@@ -1,0 +1,10 @@
+// What the sources in app/ may use without an import: the API's types, and the libraries that index.html loads.
+type Api = import('./target/api').components['schemas'];
+type Children = import('preact').ComponentChildren;
+type Query = Record<string, string | number | boolean | (string | number)[] | null | undefined>;
+
+interface Window {
+  preact: typeof import('preact');
+  preactHooks: typeof import('preact/hooks');
+  Keycloak: new (config: { oidcProvider: string; clientId: string }) => import('keycloak-js').default;
+}

@@ -1,0 +1,150 @@
+package dev.confab.internal.api;
+
+import dev.confab.LayeredMap;
+import dev.confab.access.Grant;
+import dev.confab.internal.api.message.BrowseMessages.EntryPage;
+import dev.confab.internal.api.message.BrowseMessages.EntryView;
+import dev.confab.internal.api.message.BrowseMessages.KeyReaders;
+import dev.confab.internal.api.message.BrowseMessages.UsageView;
+import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.replica.Layers;
+import dev.confab.internal.schema.Schema;
+import dev.confab.internal.schema.Spellings;
+import dev.confab.internal.seal.Keyring;
+import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.model.VersionedValue;
+import dev.confab.rollout.Usage;
+import dev.confab.schema.KeyRule;
+import dev.confab.schema.Rule;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A page of what an application sees, and who reads it. Layers that the caller may not read are left out and named. */
+final class EntryOperations {
+
+    private static final int PAGE_KEYS = 50;
+    private static final int VALUE_CHARS_MAX = 1_000;
+
+    private EntryOperations() {}
+
+    static Record entries(Call call) {
+        State state = call.state();
+        String own = call.readableNamespace();
+        List<String> layers = readableLayers(call);
+        Lowest keys = keys(call, layers);
+        LayeredValues values = merge(state, layers, keys.page());
+        return new EntryPage(
+                call.position().toString(),
+                state.namespace(own).size(),
+                state.seals().covers(own),
+                LayerReads.layers(call).namespaces().stream()
+                        .filter(name -> state.namespace(name).size() > 0 && !layers.contains(name))
+                        .toList(),
+                keys.page().stream()
+                        .filter(key -> key.equals(values.counting(key)))
+                        .map(key -> entry(call, values, key))
+                        .toList(),
+                keys.next());
+    }
+
+    /** The readers of a shared layer are other tenants too, so without the right to read below it only the namespace's own applications are named. */
+    static Record usage(Call call) {
+        List<String> layers = readableLayers(call);
+        List<String> keys = keys(call, layers).page();
+        Set<String> ownApplications = new HashSet<>();
+        List<KeyReaders> found = new ArrayList<>();
+        long silent = 0;
+        for (String layer : layers) {
+            call.reserveEntries(call.state().namespace(layer).size());
+            Usage usage = call.confab().usage(layer).join();
+            boolean seesAll =
+                    layer.equals(LayeredMap.GLOBAL) ? call.mayRead(Grant.EVERYTHING) : call.mayReadBelow(layer);
+            if (seesAll) {
+                List.of(usage.readers(), usage.missing())
+                        .forEach(byKey -> byKey.values().forEach(ownApplications::addAll));
+            }
+            for (String key : keys) {
+                List<String> readers = usage.readers().getOrDefault(key, List.of()).stream()
+                        .filter(ownApplications::contains)
+                        .toList();
+                if (!readers.isEmpty()) {
+                    found.add(new KeyReaders(layer, key, readers));
+                }
+            }
+            silent = Math.max(silent, usage.silent().size());
+        }
+        return new UsageView(found, silent);
+    }
+
+    private static List<String> readableLayers(Call call) {
+        String own = call.readableNamespace();
+        return LayerReads.layers(call).namespaces().stream()
+                .filter(name ->
+                        name.equals(own) || (call.state().namespace(name).size() > 0 && call.mayRead(name)))
+                .toList();
+    }
+
+    private static Lowest keys(Call call, List<String> layers) {
+        String part = call.query().find("filter").orElse("").toLowerCase(Locale.ROOT);
+        Lowest keys = new Lowest(call, PAGE_KEYS);
+        for (String layer : layers) {
+            call.state().namespace(layer).values().forEachKey(key -> {
+                if (keys.wants(key) && key.toLowerCase(Locale.ROOT).contains(part)) {
+                    keys.add(key);
+                }
+            });
+        }
+        return keys;
+    }
+
+    /** Merges only those keys, with their other spellings and the rest of their lists. */
+    private static LayeredValues merge(State state, List<String> layers, List<String> keys) {
+        Map<String, Namespace> parts = new HashMap<>();
+        for (String layer : layers) {
+            Namespace whole = state.namespace(layer);
+            Map<String, VersionedValue> part = new HashMap<>();
+            Stream<String> related = layers.size() == 1
+                    ? Stream.empty()
+                    : keys.stream().map(Namespace::rootOf).distinct().flatMap(root -> whole.related(root).stream());
+            Stream.concat(keys.stream(), related)
+                    .forEach(key -> whole.get(key).ifPresent(value -> part.put(key, value)));
+            parts.put(layer, Namespace.of(part));
+        }
+        return LayeredValues.of(new Layers(List.of(), layers), Keyring.EMPTY, state.showing(State.EMPTY, parts));
+    }
+
+    /** A value is masked before it is cut, since half a password is not recognized. */
+    private static EntryView entry(Call call, LayeredValues values, String key) {
+        String layer = Objects.requireNonNull(values.layerNameOf(key));
+        VersionedValue stored = call.state().namespace(layer).get(key).orElseThrow();
+        String value =
+                call.masks().map(masks -> masks.value(key, stored.value())).orElse(stored.value());
+        List<String> overridden = new ArrayList<>();
+        values.forEachLayer(key, (name, any) -> overridden.add(name));
+        overridden.remove(layer);
+        Schema schema = call.state().schemaOf(layer);
+        Optional<String> rule = schema.rules().stream()
+                .filter(each -> each instanceof KeyRule ofKeys && schema.covers(ofKeys, key, Spellings.ALL))
+                .map(Rule::text)
+                .reduce((first, next) -> first + "; " + next);
+        return new EntryView(
+                key,
+                value.substring(0, Math.min(value.length(), VALUE_CHARS_MAX)),
+                value.length() > VALUE_CHARS_MAX,
+                layer,
+                overridden,
+                call.authorship(stored.revision()),
+                rule,
+                call.state().namespace(SystemNamespaces.expiry(layer)).value(key) != null);
+    }
+}

@@ -1,0 +1,38 @@
+package dev.confab.internal.api;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** Keeps the first page of names in their order, without sorting or copying all of them. Not thread-safe. */
+final class Lowest {
+
+    private final TreeSet<String> names = new TreeSet<>();
+    private final String after;
+    private final int size;
+
+    /** Begins after the call's parameter {@code after}. */
+    Lowest(Call call, int size) {
+        this.after = call.query().find("after").orElse("");
+        this.size = size;
+    }
+
+    boolean wants(String name) {
+        return name.compareTo(after) > 0 && (names.size() <= size || name.compareTo(names.last()) <= 0);
+    }
+
+    void add(String name) {
+        if (wants(name) && names.add(name) && names.size() > size + 1) {
+            names.pollLast();
+        }
+    }
+
+    List<String> page() {
+        return names.stream().limit(size).toList();
+    }
+
+    /** The {@code after} of the next page, if there is one. */
+    Optional<String> next() {
+        return names.size() > size ? Optional.of(page().get(size - 1)) : Optional.empty();
+    }
+}

@@ -1,0 +1,107 @@
+package dev.confab.internal.api;
+
+import dev.confab.internal.api.message.ValueMessages.ViolationView;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.text.Passwords;
+import dev.confab.internal.text.SecretNames;
+import dev.confab.sealing.PublicSealKey;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hides what looks like a secret, and all ciphertext, in an answer. It goes by the names of members, so that a new view is masked without being named here.
+ * Immutable.
+ *
+ * @param revealed the key whose values the user has asked for
+ */
+record Masks(Optional<String> revealed) {
+
+    static final String SEALED = "<sealed>";
+
+    private static final Set<String> VALUES = Set.of("value", "values", "before", "after", "restores", "found");
+    private static final Set<String> BY_KEY = Set.of("values", "rules", "keys");
+    private static final Set<String> BY_NODE = Set.of("rejecting", "unwell", "otherNodes");
+    private static final Set<String> MESSAGES = Set.of(
+            "rejecting", "unwell", "otherNodes", "note", "summary", "problem", "problems", "reason", "detail", "plan");
+    private static final Set<String> RULES = Set.of("rule", "rules", "expected");
+
+    /** A word of a message that may be a key, or a key with its version. */
+    private static final Pattern KEY = Pattern.compile("(?<![^\\s(])([^\\s@(]++)(@\\d)?");
+
+    /** Returns the JSON of a view or a problem, masked. */
+    Object apply(Object answer) {
+        return Objects.requireNonNull(mask(answer, "", ""));
+    }
+
+    String value(String key, String value) {
+        if (value.equals(SEALED) || PublicSealKey.idOf(value).isPresent()) {
+            return SEALED;
+        }
+        return revealed.equals(Optional.of(key)) ? value : Passwords.shown(key, value);
+    }
+
+    private @Nullable Object mask(@Nullable Object json, String member, String key) {
+        if (json instanceof Record view) {
+            return mask(Json.copyOf(view), "", key);
+        } else if (json instanceof JsonObject problem) {
+            return mask(Problem.read(problem).masked(this).json().members(), "", key);
+        } else if (json instanceof Collection<?> elements) {
+            return elements.stream().map(each -> mask(each, member, key)).toList();
+        } else if (json instanceof Map<?, ?> members) {
+            return maskMembers(members, member, key);
+        }
+        return json instanceof String text ? text(text, member, key) : json;
+    }
+
+    private Map<Object, @Nullable Object> maskMembers(Map<?, ?> members, String member, String outerKey) {
+        boolean isByKey = BY_KEY.contains(member);
+        String key = members.get("key") instanceof String own ? own : outerKey;
+        Map<Object, @Nullable Object> masked = new LinkedHashMap<>();
+        members.forEach((name, value) -> masked.put(
+                name,
+                mask(
+                        value,
+                        isByKey || BY_NODE.contains(member) ? member : String.valueOf(name),
+                        isByKey ? String.valueOf(name) : key)));
+        return masked;
+    }
+
+    private String text(String text, String member, String key) {
+        if (VALUES.contains(member)) {
+            return member.equals("found") && text.equals("missing") ? text : value(key, text);
+        } else if (RULES.contains(member)) {
+            return text.contains("default=") || text.contains("one-of=") || text.startsWith("one of")
+                    ? value(key, text)
+                    : text;
+        } else if (MESSAGES.contains(member)) {
+            return SecretNames.isHiddenInText(key) && member.equals("reason") ? Passwords.HIDDEN : message(text);
+        }
+        return text;
+    }
+
+    /** An application's complaint about a secret may quote it, so what follows the key and a colon is hidden. */
+    private static String message(String text) {
+        for (Matcher word = KEY.matcher(text); word.find(); ) {
+            if ((word.group(2) != null || word.group(1).contains(".")) && SecretNames.isHiddenInText(word.group(1))) {
+                int colon = text.indexOf(": ", word.start());
+                return Passwords.masked(colon < 0 ? text : text.substring(0, colon + 2) + Passwords.HIDDEN);
+            }
+        }
+        return Passwords.masked(text);
+    }
+
+    List<ViolationView> violations(List<ViolationView> all) {
+        return all.stream()
+                .map(one -> JsonObject.of(apply(one)).as(ViolationView.class))
+                .toList();
+    }
+}

@@ -1,0 +1,95 @@
+package dev.confab.internal.api;
+
+import dev.confab.format.ConfigFormat;
+import dev.confab.format.ConfigFormatException;
+import dev.confab.format.FormatLimits;
+import dev.confab.history.Comparison;
+import dev.confab.internal.api.message.BrowseMessages.ParseBody;
+import dev.confab.internal.api.message.BrowseMessages.RenderBody;
+import dev.confab.internal.api.message.BrowseMessages.TextChanges;
+import dev.confab.internal.api.message.BrowseMessages.TextView;
+import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.state.Namespace;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A namespace as a text to edit, and what an edit has changed. Only the difference between two texts is written, so untouched values keep every byte. */
+final class TextOperations {
+
+    private static final int KEYS_MAX = 5_000;
+    private static final int CHARS_MAX = 2 << 20;
+
+    /** A parser needs several times its text. */
+    private static final long BYTES_PER_CHAR = 10;
+
+    private static final Pattern MASK = Pattern.compile("<(hidden|sealed)(-\\d+)?>");
+
+    private TextOperations() {}
+
+    /** Each mask has its own number, so that one which an edit moves within a list counts as changed. */
+    static Record render(Call call) {
+        String namespace = call.readableNamespace();
+        RenderBody body = call.body(RenderBody.class);
+        Namespace stored = call.state().namespace(namespace);
+        if (stored.size() > KEYS_MAX || stored.bytes() > CHARS_MAX / 2) {
+            throw tooLarge();
+        }
+        call.reserve(BYTES_PER_CHAR * stored.bytes());
+        Map<String, String> values = call.values(namespace);
+        body.changes().forEach((key, value) -> values.compute(key, (same, old) -> value));
+        AtomicInteger count = new AtomicInteger();
+        call.masks()
+                .ifPresent(masks -> values.replaceAll((key, value) -> MASK.matcher(masks.value(key, value))
+                        .replaceAll(mask -> "<$1-" + count.incrementAndGet() + ">")));
+        return new TextView(
+                call.position().toString(),
+                values.isEmpty() ? "" : format(body.format()).render(values));
+    }
+
+    static Record changes(Call call) {
+        ParseBody body = call.body(ParseBody.class);
+        Map<String, String> before = parse(call, body.before(), body.format());
+        Map<String, String> after = parse(call, body.after(), body.format());
+        Map<String, @Nullable String> changes = new TreeMap<>();
+        for (String key : Comparison.of("", before, "", after).keys()) {
+            if (MASK.matcher(after.getOrDefault(key, "")).find()) {
+                throw new IllegalArgumentException(JsonObject.quoted(key)
+                        + " was changed or moved, but still has a mask; write its whole value, or leave it as it was");
+            }
+            changes.put(key, after.get(key));
+        }
+        return new TextChanges(changes);
+    }
+
+    private static Map<String, String> parse(Call call, String text, String format) {
+        if (text.length() > CHARS_MAX) {
+            throw tooLarge();
+        }
+        call.reserve(BYTES_PER_CHAR * text.length());
+        FormatLimits limits = FormatLimits.builder()
+                .documentsMax(1)
+                .keysMax(2 * KEYS_MAX)
+                .flatCharsMax(CHARS_MAX)
+                .build();
+        try {
+            return format(format).parse("the text", text, Set.of(), limits);
+        } catch (ConfigFormatException e) {
+            throw new IllegalArgumentException((e.line() > 0 ? "line " + e.line() + ": " : "") + e.reason(), e);
+        }
+    }
+
+    private static ConfigFormat format(String name) {
+        return Query.choice("the format", name, ConfigFormat.class);
+    }
+
+    private static Problem tooLarge() {
+        return new Problem(
+                Problem.Type.LIMIT_EXCEEDED,
+                "a namespace can be edited as text up to " + KEYS_MAX
+                        + " keys and 1 MiB; edit single keys, or use confab import");
+    }
+}

@@ -1,0 +1,56 @@
+package dev.confab.internal.api.message;
+
+import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
+import dev.confab.internal.json.Json;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What a person browses: small pages, whatever the size of the store. */
+public interface BrowseMessages {
+
+    /** Who made a revision, if the history still has it. */
+    record Authorship(long revision, Optional<String> author, Optional<Instant> time) {}
+
+    record TreePage(List<TreeBranch> branches, Optional<String> next) {}
+
+    record TreeBranch(String path, long keys, boolean hasChildren, Optional<Authorship> changed) {}
+
+    record EntryPage(
+            String position,
+            long keys,
+            @Json.Flag boolean sealed,
+            List<String> unreadableLayers,
+            List<EntryView> entries,
+            Optional<String> next) {}
+
+    record EntryView(
+            String key,
+            String value,
+            @Json.Flag boolean cut,
+            String layer,
+            List<String> overrides,
+            Authorship changed,
+            Optional<String> rule,
+            @Json.Flag boolean temporary) {}
+
+    record UsageView(List<KeyReaders> keys, long silent) {}
+
+    record KeyReaders(String layer, String key, List<String> applications) {}
+
+    record ActivityView(String position, boolean changed) {}
+
+    record RightView(Optional<String> missing) {}
+
+    record ComparisonPage(String position, List<DifferenceView> differences, Optional<String> next) {}
+
+    record RenderBody(String format, @Json.WithNulls Map<String, @Nullable String> changes) {}
+
+    record TextView(String position, String text) {}
+
+    record ParseBody(String format, String before, String after) {}
+
+    record TextChanges(@Json.WithNulls Map<String, @Nullable String> changes) {}
+}
