@@ -15,7 +15,7 @@ security: [{bearer: []}]
 paths:
   /v1/caller:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getCaller
       summary: Who the token is, and its grants. Needs no right, and takes a JWT also before grants are enforced.
@@ -27,7 +27,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/head:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getHead
       summary: How far this node is.
@@ -38,7 +38,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/status:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getStatus
       summary: All nodes and their problems. Needs READ on everything.
@@ -48,7 +48,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/adoption:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getAdoption
       summary: Which nodes have applied some revisions, such as the setBy of a write.
@@ -59,7 +59,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/sealing:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getSealing
       summary: The sealed prefixes under which the caller may read, with their public keys.
@@ -77,7 +77,7 @@ paths:
                  {$ref: '#/components/parameters/key'}, {$ref: '#/components/parameters/keyName'},
                  {$ref: '#/components/parameters/atLeast'},
                  {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getKey
       summary: One value.
@@ -106,7 +106,7 @@ paths:
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/transactions:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     post:
       operationId: commitTransaction
       summary: Changes keys of several namespaces as one commit, if the conditions hold.
@@ -116,7 +116,7 @@ paths:
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/namespaces:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: listNamespaces
       summary: The namespaces that the caller may read, sorted.
@@ -140,7 +140,7 @@ paths:
   /v1/namespaces/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
                  {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getNamespace
       summary: All values of a namespace. Not found if it has never had a key.
@@ -173,7 +173,7 @@ paths:
   /v1/layers/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
                  {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getLayers
       summary: What an application sees of a namespace, its parents and global. Needs READ on each layer that has keys.
@@ -192,7 +192,7 @@ paths:
   /v1/origins/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
                  {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getOrigins
       summary: For each key of the layers, which layers have it and which one counts.
@@ -204,7 +204,7 @@ paths:
   /v1/changes/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
                  {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getChanges
       summary: The commits of a namespace after a position, each once and in order.
@@ -220,7 +220,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/history:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getAudit
       summary: The commits of all namespaces, newest first, with the changes that the caller may read.
@@ -234,7 +234,7 @@ paths:
   /v1/history/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
                  {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getHistory
       summary: The commits of a namespace, newest first.
@@ -249,7 +249,7 @@ paths:
   /v1/differences/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
                  {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getDifference
       summary: Compares two moments of a namespace, or two namespaces. Takes either from or with.
@@ -264,7 +264,7 @@ paths:
   /v1/rollbacks/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
                  {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     post:
       operationId: rollBack
       summary: Writes the values of an earlier moment as a new commit.
@@ -275,7 +275,7 @@ paths:
   /v1/labels/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
                  {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: listLabels
       summary: The names that revisions of a namespace were given.
@@ -299,7 +299,7 @@ paths:
   /v1/schemas/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
                  {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getSchema
       summary: The rules of a namespace, and the values that break them.
@@ -324,7 +324,7 @@ paths:
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/pending:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: listPending
       summary: The temporary values and scheduled changes all of whose namespaces the caller may read.
@@ -336,7 +336,7 @@ paths:
   /v1/pending/{pending}:
     parameters: [{$ref: '#/components/parameters/pending'}, {$ref: '#/components/parameters/pendingName'},
                  {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     delete:
       operationId: cancelPending
       summary: Cancels a scheduled change, or the expiry of a temporary value.
@@ -344,7 +344,7 @@ paths:
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/rollouts:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: listRollouts
       summary: The open and the last ended rollouts that have a namespace which the caller may read.
@@ -365,7 +365,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/rollouts/{id}:
     parameters: [{$ref: '#/components/parameters/id'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getRollout
       summary: One rollout; a wait lasts until it has ended. Needs READ on all its namespaces.
@@ -375,7 +375,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/rollouts/{id}/evidence:
     parameters: [{$ref: '#/components/parameters/id'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getEvidence
       summary: Asks the nodes that have the candidates how they are.
@@ -385,7 +385,7 @@ paths:
   /v1/rollouts/{id}/actions/{action}:
     parameters: [{$ref: '#/components/parameters/id'}, {$ref: '#/components/parameters/action'}, {$ref: '#/components/parameters/atLeast'},
                  {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     post:
       operationId: controlRollout
       summary: Steers a rollout. Needs WRITE on all its namespaces.
@@ -394,7 +394,7 @@ paths:
   /v1/sealing/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
                  {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     put:
       operationId: seal
       summary: Seals a prefix for good, or rotates its key. Needs ADMIN.
@@ -407,7 +407,7 @@ paths:
   /v1/reseals/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
                  {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     post:
       operationId: reseal
       summary: Encrypts the plaintext under a sealed prefix, and lists the values on old keys.
@@ -418,7 +418,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/access:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getAccess
       summary: The mode, the caller's grants, and those of the namespaces that it administers.
@@ -436,7 +436,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/grants:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: explainGrants
       summary: What a principal may do in a namespace, also by grants above it. Needs ADMIN there, or READ on everything.
@@ -469,7 +469,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/denials:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: listDenials
       summary: What was denied in the namespaces that the caller administers.
@@ -478,7 +478,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/searches:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     post:
       operationId: search
       summary: The keys and values that contain a text. Writes nothing.
@@ -491,7 +491,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/plans:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     post:
       operationId: plan
       summary: What would make the cluster equal to some files, with what stands against it. Writes nothing.
@@ -501,7 +501,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/grants/advice:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: adviseOnGrant
       summary: Whether a grant could never match, or is the last ADMIN.
@@ -512,7 +512,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/quotas:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: listQuotas
       summary: The quotas on the caller's namespaces, with their use.
@@ -521,7 +521,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/quotas/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     patch:
       operationId: setQuota
       summary: Changes bounds of a quota; a new one begins as the standard. Needs ADMIN above it.
@@ -543,7 +543,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/limits:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: listLimits
       summary: The cluster's limits; their use needs READ on everything.
@@ -562,7 +562,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/rights:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: checkRight
       summary: Which grant the caller lacks for a right in some namespaces.
@@ -573,7 +573,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/tree:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getTree
       summary: The paths one segment below a path, 100 at a time.
@@ -584,7 +584,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/comparisons:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: compareTrees
       summary: What would change below one path if it had the values below another.
@@ -596,7 +596,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/entries/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getEntries
       summary: The effective values with layer, author, time and rule, 50 at a time.
@@ -608,7 +608,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/usage/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getUsage
       summary: Asks all nodes which applications read the keys of that page of entries.
@@ -620,7 +620,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/texts/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     post:
       operationId: renderText
       summary: A namespace with some changes, as a text to edit. Writes nothing.
@@ -631,7 +631,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/text-changes:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     post:
       operationId: compareTexts
       summary: The values in which two texts differ; refuses a changed mask. Writes nothing.
@@ -641,7 +641,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
   /v1/activity:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
-                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}]
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getActivity
       summary: Waits until any namespace, rollout or grant may have changed for the caller.
@@ -681,6 +681,7 @@ components:
     pageBytes: {name: pageBytes, in: query, schema: {type: integer, minimum: 0}, description: 'Ends the page after about so many bytes, but never within a namespace or commit.'}
     masked: {name: masked, in: query, schema: {type: boolean}, description: 'Answers with <hidden> for what looks like a secret and <sealed> for ciphertext, and searches in neither.'}
     reveal: {name: reveal, in: query, schema: {type: string}, description: A key that masked does not hide.}
+    revealIn: {name: revealIn, in: query, schema: {type: string}, description: 'The namespace of that key, if the answer has several.'}
     label: {name: label, in: query, required: true, schema: {type: string}}
     force: {name: force, in: query, schema: {type: boolean}, description: Sets the rules though present values break them.}
     because: {name: because, in: query, schema: {type: string}, description: The reason for the history.}
@@ -1101,7 +1102,6 @@ components:
     Entries: {type: object, additionalProperties: false, required: [position, keys, unreadableLayers, entries], properties: {
       position: {$ref: '#/components/schemas/Position'},
       keys: {type: integer, format: int64, description: 'Of the namespace itself.'},
-      sealed: {$ref: '#/components/schemas/Sealed'},
       unreadableLayers: {$ref: '#/components/schemas/Texts'},
       entries: {type: array, items: {$ref: '#/components/schemas/Entry'}},
       next: {type: string}}}

@@ -15,6 +15,9 @@ export const connection = new Shared('ready');
 /** The position of the user's last write, since a load balancer may choose a node that is behind. @type {string | undefined} */
 let written;
 
+/** Whether a view shows an old answer because its last request was lost. */
+let hasMissed = false;
+
 /** A refusal by the API; of the type `lost` if no answer of it has arrived. */
 export class Problem extends Error {
     /** @param {string} type @param {string} detail */
@@ -104,9 +107,10 @@ export async function follow(after, signal) {
     while (!signal.aborted) {
         try {
             if (!document.hidden) {
-                const activity = await send('Activity', 'activity', { query: { after, wait: '20s' } });
+                const activity = await send('Activity', 'activity', { query: { after, wait: hasMissed ? '0s' : '20s' } });
                 after = activity.position;
-                if (activity.changed) {
+                if (activity.changed || hasMissed) {
+                    hasMissed = false;
                     refresh();
                 }
             }
@@ -120,7 +124,7 @@ export async function follow(after, signal) {
 
 /**
  * @template T
- * @typedef {{data?: T, error?: Error, reveal: (key: string) => void}} Answer
+ * @typedef {{data?: T, error?: Error, reveal: (key: string, namespace?: string) => void}} Answer
  */
 
 /**
@@ -128,14 +132,15 @@ export async function follow(after, signal) {
  * @template {keyof Api} T
  * @param {T} answer
  * @param {string} path empty to read nothing
- * @param {Options & {everyMillis?: number}} options with `everyMillis` for what changes without a commit
+ * @param {Options & {everyMillis?: number, dependsOn?: unknown}} options with `everyMillis` for what changes without a commit, and
+ *   `dependsOn` for what is too costly to read after each one
  * @returns {Answer<Api[T]>}
  */
 export function useApi(answer, path, options = {}) {
     const id = JSON.stringify([path, options]);
-    const [revealed, setRevealed] = useState({ id: '', key: '' });
+    const [revealed, setRevealed] = useState({ id: '', query: {} });
     const [state, setState] = useState(/** @type {{id: string, data?: Api[T], error?: Error}} */ ({ id: '' }));
-    const reveal = revealed.id === id ? revealed.key : undefined;
+    const reveal = revealed.id === id ? revealed.query : undefined;
     const latest = useRef({});
     useEffect(() => {
         const run = (latest.current = { wanted: 0 });
@@ -143,13 +148,18 @@ export function useApi(answer, path, options = {}) {
             if (!path || run.wanted++ > 0) {
                 return;
             }
-            const result = await send(answer, path, { ...options, query: { ...options.query, reveal } }).then(
+            const result = await send(answer, path, { ...options, query: { ...options.query, ...reveal } }).then(
                 (data) => ({ data }),
                 (error) => ({ error }),
             );
             if (latest.current === run) {
                 const isStale = run.wanted > 1;
-                setState({ id, ...result });
+                const isLost = 'error' in result && Problem.is(result.error, 'lost', 'unavailable');
+                if (isLost) {
+                    connection.set('lost');
+                }
+                hasMissed ||= isLost;
+                setState((old) => (isLost && old.id === id && old.data ? old : { id, ...result }));
                 run.wanted = 0;
                 if (isStale) {
                     read();
@@ -157,7 +167,9 @@ export function useApi(answer, path, options = {}) {
             }
         };
         const timer = options.everyMillis && setInterval(() => document.hidden || read(), options.everyMillis);
-        changes.addEventListener('change', read);
+        if (!options.dependsOn) {
+            changes.addEventListener('change', read);
+        }
         read();
         return () => {
             latest.current = {};
@@ -165,7 +177,7 @@ export function useApi(answer, path, options = {}) {
             changes.removeEventListener('change', read);
         };
     }, [id, reveal]);
-    return { ...(state.id === id && state), reveal: (key) => setRevealed({ id, key }) };
+    return { ...(state.id === id && state), reveal: (key, namespace) => setRevealed({ id, query: { reveal: key, revealIn: namespace } }) };
 }
 
 /** Returns the grant that the user lacks to write there, if any. @param {string[]} namespace */

@@ -19,10 +19,28 @@ export function setDraft(changes) {
     draft.set(changes);
 }
 
-/** @param {Change[]} changes */
+/** A key that is edited again keeps its base, since the user began with the draft's value. @param {Change[]} changes */
 export function addToDraft(changes) {
-    const kept = draft.value.filter((old) => !changes.some((change) => change.namespace === old.namespace && change.key === old.key));
-    setDraft([...kept, ...changes]);
+    const byKey = new Map(draft.value.map((old) => [JSON.stringify([old.namespace, old.key]), old]));
+    for (const change of changes) {
+        if (/••••••|<(hidden|sealed)(-\d+)?>/.test(change.value ?? '')) {
+            throw new Error(`${change.key} has a mask in it. Write its whole value.`);
+        }
+        const id = JSON.stringify([change.namespace, change.key]);
+        byKey.set(id, { ...change, base: byKey.get(id)?.base ?? change.base });
+    }
+    setDraft([...byKey.values()]);
+}
+
+/** Discards the draft and the unsaved texts, unless that user wrote them. @param {string} user empty for nobody */
+export function keepOnlyWorkOf(user) {
+    if (sessionStorage.getItem(storageKey('user')) !== user) {
+        Object.keys(sessionStorage)
+            .filter((name) => name.startsWith(storageKey('work:')))
+            .forEach((name) => sessionStorage.removeItem(name));
+        sessionStorage.setItem(storageKey('user'), user);
+        setDraft([]);
+    }
 }
 
 /** @param {string} namespace */

@@ -1,9 +1,9 @@
 // The frame of the console: login, navigation, and the view that the address names.
 import { Shared, h, render, useEffect, useLayoutEffect } from './preact.js';
 import { connection, follow, useApi } from './api.js';
-import { draft, setDraft } from './draft.js';
+import { draft, keepOnlyWorkOf } from './draft.js';
 import { completeLogin, logInAtProvider, provider, session, setToken } from './session.js';
-import { Form, address, all, button, field, go, link, muted, note, submit } from './ui.js';
+import { Form, address, all, button, field, go, link, loaded, muted, note, submit } from './ui.js';
 import { Access } from './views/access.js';
 import { Arrival } from './views/arrival.js';
 import { Browse } from './views/browse.js';
@@ -67,6 +67,11 @@ function Console() {
     const [, name, query] = hash.use().match(/^#\/(\w+)\??(.*)/) ?? ['', 'browse', ''];
     const at = Object.fromEntries(new URLSearchParams(query));
     const View = VIEWS.get(name) ?? (() => note('bad', 'There is no such page. ', link('Browse the namespaces', 'browse')));
+    const caller = useApi('Caller', 'caller');
+    const user = caller.data?.principals[0];
+    if (user) {
+        keepOnlyWorkOf(user);
+    }
     useEffect(() => {
         const stop = new AbortController();
         follow(undefined, stop.signal);
@@ -78,21 +83,25 @@ function Console() {
         scrollTo(0, 0);
     }, [hash.value]);
     return all(
-        h(Header, { view: name }),
+        h(Header, { view: name, user }),
         h(ConnectionNotice, null),
         h(
             'div',
             { class: 'page' },
             h('nav', { 'aria-label': 'Namespaces', class: 'tree' }, h(Tree, { current: at.ns ?? '' })),
-            h('main', { tabIndex: -1 }, h(View, { key: hash.value, at })),
+            h(
+                'main',
+                { tabIndex: -1 },
+                loaded(caller, () => h(View, { key: hash.value, at })),
+            ),
         ),
     );
 }
 
-/** @param {{view: string}} props */
-function Header({ view }) {
+/** @param {{view: string, user?: string}} props */
+function Header({ view, user }) {
     const cluster = useApi('Head', 'head').data?.cluster;
-    const user = useApi('Caller', 'caller').data?.principals[0];
+
     const unsaved = draft.use().length;
     const tabs = ['Browse', 'Compare', 'Rollouts', 'Pending', 'Cluster', 'Access', 'Draft'].map((title) => {
         const name = title.toLowerCase();
@@ -105,14 +114,14 @@ function Header({ view }) {
     });
     const logOut = () => {
         if (unsaved === 0 || confirm('Discard your draft and log out?')) {
-            setDraft([]);
+            keepOnlyWorkOf('');
             setToken('');
         }
     };
     return h(
         'header',
         null,
-        h('strong', null, 'Confab ', h('span', null, cluster)),
+        h('strong', null, 'Confab ', cluster !== 'confab' && h('span', null, cluster)),
         h('nav', { 'aria-label': 'Views' }, tabs),
         h(
             Form,
@@ -139,6 +148,6 @@ function ConnectionNotice() {
               'warn',
               state === 'lost'
                   ? 'This page does not follow changes at the moment. Trying again…'
-                  : 'The node has no contact with a leader, so what you see may be old. See Cluster.',
+                  : 'The node has no contact with a leader, so what you see may be old.',
           );
 }

@@ -9,11 +9,14 @@ export const session = new Shared({ token: sessionStorage.getItem(storageKey('to
 /** @type {{issuer?: string, clientId: string, scope: string}} */
 export const provider = await (await fetch('login.json')).json();
 
-/** @type {import('keycloak-js').default | undefined} */
+/** The client that renews the token. @type {Promise<import('keycloak-js').default> | undefined} */
 let client;
 
+/** The refresh token in the provider's last answer. */
+let issued = '';
+
 // Adapts keycloak-js, the only user of this class, to other providers: they allow no cookies in requests for tokens, and it cannot
-// keep a refresh token that is no JWT.
+// parse a refresh token that is no JWT.
 window.XMLHttpRequest = class extends XMLHttpRequest {
     /** @param {XMLHttpRequestBodyInit} [body] */
     send(body) {
@@ -22,28 +25,43 @@ window.XMLHttpRequest = class extends XMLHttpRequest {
     }
 
     get responseText() {
-        return this.response.replace(/"refresh_token"(?!\s*:\s*"eyJ[\w-]+\.eyJ)/, '"opaque_refresh_token"');
+        const { refresh_token, ...rest } = JSON.parse(this.response);
+        issued = refresh_token ?? '';
+        return JSON.stringify(rest);
     }
 };
 
 /** @param {string} token empty to log out */
 export function setToken(token, notice = '') {
     client = undefined;
+    sessionStorage.removeItem(storageKey('refresh'));
     sessionStorage.setItem(storageKey('token'), token);
     session.set({ token, notice });
 }
 
 /** Returns the token, renewed if the provider allows that. */
 export async function currentToken() {
-    if (client?.refreshToken && (await client.updateToken(30).catch(() => false))) {
-        sessionStorage.setItem(storageKey('token'), client?.token ?? '');
+    if (sessionStorage.getItem(storageKey('refresh'))) {
+        await renew().catch(() => sessionStorage.removeItem(storageKey('refresh')));
     }
-    return client?.token ?? session.value.token;
+    return sessionStorage.getItem(storageKey('token'));
+}
+
+async function renew() {
+    const asked = (client ??= connect());
+    const connected = await asked;
+    const refreshToken = sessionStorage.getItem(storageKey('refresh')) ?? '';
+    connected.refreshToken = encodeURIComponent(refreshToken);
+    if ((await connected.updateToken(30)) && asked === client) {
+        sessionStorage.setItem(storageKey('token'), connected.token ?? '');
+        sessionStorage.setItem(storageKey('refresh'), issued || refreshToken);
+    }
 }
 
 export async function logInAtProvider() {
     sessionStorage.setItem(storageKey('return'), location.hash);
-    await (await connect()).login({ redirectUri: location.origin + location.pathname });
+    const hasLoggedOut = sessionStorage.getItem(storageKey('user')) === '';
+    await (await connect()).login({ redirectUri: location.origin + location.pathname, prompt: hasLoggedOut ? 'login' : undefined });
 }
 
 /** Takes a token or the provider's answer out of the address. */
@@ -55,7 +73,8 @@ export async function completeLogin() {
         try {
             const connected = await connect();
             setToken(connected.token ?? '', connected.token ? '' : 'The login took too long. Try again.');
-            client = connected;
+            sessionStorage.setItem(storageKey('refresh'), issued);
+            client = Promise.resolve(connected);
         } catch (error) {
             setToken('', String(error));
         }
@@ -67,7 +86,7 @@ async function connect() {
     const made = new window.Keycloak({ oidcProvider: provider.issuer ?? '', clientId: provider.clientId });
     await made.init({ pkceMethod: 'S256', responseMode: 'query', checkLoginIframe: false, scope: provider.scope }).catch((error) => {
         throw new Error(
-            `The login at ${provider.issuer} failed: ${error?.error ?? 'it must be reachable, allow this origin, and issue access tokens as JWTs'}.`,
+            `The login at ${provider.issuer} failed: ${error?.error_description ?? error?.error ?? 'it must be reachable, allow this origin, and issue access tokens as JWTs'}.`,
         );
     });
     return made;

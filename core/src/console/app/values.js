@@ -5,7 +5,7 @@ import { all, badge, button, link, muted, note, table, time } from './ui.js';
 
 const ROWS_MAX = 50;
 
-/** @typedef {(key: string) => void} Reveal */
+/** @typedef {(key: string, namespace?: string) => void} Reveal */
 
 /** @param {string} text */
 export const isHidden = (text) => text.includes('<hidden>');
@@ -28,11 +28,11 @@ export function value(key, text, reveal) {
     return all(code, isHidden(text) && button('Show', () => reveal(key), { class: 'small', 'aria-label': `Show ${key}` }));
 }
 
-/** @param {{changes: Api['Change'][], reveal: Reveal, sealed?: boolean, titles?: string[], name?: (change: Api['Change']) => Children}} props */
-export function Changes({ changes, reveal, sealed, titles = ['Before', 'After'], name = (change) => h('code', null, change.key) }) {
+/** @param {{changes: Api['Change'][], reveal: Reveal, titles?: string[], name?: (change: Api['Change']) => Children}} props */
+export function Changes({ changes, reveal, titles = ['Before', 'After'], name = (change) => h('code', null, change.key) }) {
     const [shown, setShown] = useState(ROWS_MAX);
     /** @param {string} tone @param {string} key @param {string} [text] */
-    const side = (tone, key, text) => h('div', { class: tone }, value(key, sealed && text === '' ? '<sealed>' : text, reveal));
+    const side = (tone, key, text) => h('div', { class: tone }, value(key, text, reveal));
     const rows = changes
         .slice(0, shown)
         .map((change) => [name(change), side('old', change.key, change.before), side('new', change.key, change.after)]);
@@ -46,12 +46,12 @@ export function Changes({ changes, reveal, sealed, titles = ['Before', 'After'],
 
 /** @param {Api['Difference'][]} list @param {Reveal} reveal */
 export function differences(list, reveal) {
-    return list.map(({ namespace, changes, sealed }) =>
+    return list.map(({ namespace, changes }) =>
         h(
             'section',
             { key: namespace },
             h('h2', null, link(namespace, 'browse', { ns: namespace })),
-            h(Changes, { changes, sealed, reveal }),
+            h(Changes, { changes, reveal: (key) => reveal(key, namespace) }),
         ),
     );
 }

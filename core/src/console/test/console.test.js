@@ -80,6 +80,10 @@ describe('the console', { timeout: 900_000 }, () => {
         await alice.click('Roll back to before this');
         await alice.sees('pool.sizemany10');
         await alice.inspect('rollback');
+        await store(ORDERS, { late: 1 });
+        await alice.sees('late1none');
+        await alice.click('Roll back');
+        await alice.sees('Check the preview');
         await alice.click('Roll back');
         await alice.sees('Applied by 4 of 4');
         await alice.open(`difference?ns=${ORDERS}&from=2`);
@@ -151,6 +155,9 @@ describe('the console', { timeout: 900_000 }, () => {
         await alice.save();
         await alice.sees('goes back to 1');
         await alice.inspect('pending');
+        await alice.click('End now');
+        await alice.sees('limit01');
+        await alice.open('pending');
         await alice.click('Cancel', 'Confirm', 'Make permanent', 'Confirm');
         await alice.sees('Nothing is pending');
         assert.deepEqual(await stored('prod/acme/later'), { limit: '0' });
@@ -198,6 +205,8 @@ describe('the console', { timeout: 900_000 }, () => {
         await root.save();
         await alice.sees('your draft is kept');
         assert.ok(await alice.control('Save').isDisabled());
+        await alice.open('browse?ns=prod/acme/both');
+        await alice.edit('k', 'hers');
         await alice.click('Compare my draft with the new values');
         await alice.sees('khishers');
         assert.deepEqual(await stored('prod/acme/both'), { k: 'his' });
@@ -224,6 +233,18 @@ describe('the console', { timeout: 900_000 }, () => {
         await alice.sees('user:ritaREAD', 'daily-bytes');
         await alice.inspect('access');
         assert.doesNotMatch(alice.received, /globex/);
+    });
+
+    test('takes no mask into the draft, and leaves no draft to the next user of a tab', async () => {
+        const alice = await logIn('alice', `browse?ns=${ORDERS}`);
+        await alice.click('Edit db.url');
+        await alice.fill('Value', 'postgres://app:••••••@other/orders');
+        await alice.click('Add to the draft');
+        await alice.sees('has a mask in it');
+        await alice.click('Close');
+        await alice.edit('timeout', '1s');
+        await alice.page.evaluate(async (token) => (await import('./session.js')).setToken(token), await cluster.provider.token('rita'));
+        await alice.sees('Your draft is empty');
     });
 
     test('keeps markup as text in every field', async () => {
@@ -266,6 +287,11 @@ describe('the console', { timeout: 900_000 }, () => {
         await alice.save();
         await alice.click('Back to prod/acme/login');
         await alice.sees('user:alice [alice@acme.example]');
+        const token = () => alice.page.evaluate(async () => (await import('./session.js')).currentToken());
+        const first = await token();
+        await alice.page.reload();
+        await alice.sees('Add a key');
+        assert.notEqual(await token(), first, 'it is renewed');
         assert.match(alice.received, /code_challenge_method=S256/);
         assert.doesNotMatch(alice.received, /[?&]\w+=eyJ/);
         assert.deepEqual(await alice.page.evaluate(() => [document.cookie, localStorage.length, location.search]), ['', 0, '']);

@@ -11,7 +11,7 @@ export function startBrowser() {
     const places = process.env.PATH.split(path.delimiter).flatMap((folder) =>
         ['chromium', 'chromium-browser', 'google-chrome'].map((name) => path.join(folder, name)),
     );
-    return chromium.launch({ executablePath: places.find(fs.existsSync) });
+    return chromium.launch({ executablePath: places.find(fs.existsSync), args: ['--disable-gpu', '--disable-quic'] });
 }
 
 export class Person {

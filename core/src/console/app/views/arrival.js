@@ -4,20 +4,23 @@ import { useApi } from '../api.js';
 import { all, badge, count, link, loaded, note, row, table } from '../ui.js';
 
 /** @param {import('../ui.js').ViewProps} props */
-export function Arrival({ at: { revision, ns } }) {
+export function Arrival({ at: { revision, ns, also } }) {
+    const namespaces = [ns, ...(also?.split('\n') ?? [])].filter(Boolean);
     const adoption = useApi('Adoption', 'adoption', { query: { revision }, everyMillis: 5000 });
     return all(
         h('h1', null, `Saved as revision ${revision}`),
         loaded(adoption, ({ applied, rejecting, pending, silent, vanished = [], restarts }) => {
             const rejections = Object.entries(rejecting);
-            const total = applied.length + rejections.length + pending.length + silent.length;
+            const total = applied.length + rejections.length + pending.length + silent.length + vanished.length;
             const rows = [
                 ...rejections.map(([node, why]) => [node, badge('bad', 'rejects it'), why]),
-                ...restarts.map((each) => [
-                    each.node,
-                    badge('warn', 'needs a restart'),
-                    `${each.bean} takes ${each.key} of ${each.namespace} only at the start`,
-                ]),
+                ...restarts
+                    .filter((each) => !ns || namespaces.includes(each.namespace))
+                    .map((each) => [
+                        each.node,
+                        badge('warn', 'needs a restart'),
+                        `${each.bean} takes ${each.key} of ${each.namespace} only at the start`,
+                    ]),
                 ...pending.map((node) => [node, badge('info', 'not yet'), '']),
                 ...[...silent, ...vanished].map((node) => [
                     node,
@@ -35,6 +38,11 @@ export function Arrival({ at: { revision, ns } }) {
                 table(['Node', 'State', 'Details'], rows),
             ];
         }),
-        ns && row(link(`Back to ${ns}`, 'browse', { ns }), link('Roll it back', 'rollback', { ns, to: Number(revision) - 1 })),
+        namespaces.map((name) =>
+            row(
+                link(`Back to ${name}`, 'browse', { ns: name }),
+                link('Roll it back to before this', 'rollback', { ns: name, to: Number(revision) - 1 }),
+            ),
+        ),
     );
 }

@@ -38,7 +38,11 @@ function Entries({ at, hasChildren }) {
     const { ns } = at;
     const query = { namespaceName: ns, filter: at.filter, after: at.after };
     const page = useApi('Entries', 'entries/-', { query });
-    const usage = useApi('Usage', page.data ? 'usage/-' : '', { query }).data;
+    const usage = useApi('Usage', page.data ? 'usage/-' : '', {
+        query,
+        everyMillis: 30_000,
+        dependsOn: page.data?.entries.map(({ key, layer }) => [key, layer]),
+    }).data;
     const rollouts = useApi('Rollouts', 'rollouts', { query: { open: true } }).data?.rollouts ?? [];
     const missing = useMissingGrant([ns]);
     const drafted = draft.use().filter((change) => change.namespace === ns);
@@ -67,7 +71,9 @@ function Entries({ at, hasChildren }) {
             authorship(entry.changed),
             readers ?? muted(usage && usage.silent === 0 ? 'none seen' : 'unknown'),
             row(
-                change(layer === ns ? 'Edit' : 'Override', () => edit({ entry, base })),
+                layer !== ns && /\[\d+]/.test(key)
+                    ? muted('A list is overridden whole: edit as YAML.')
+                    : change(layer === ns ? 'Edit' : 'Override', () => edit({ entry, base })),
                 layer === ns && change('Remove', () => addToDraft([{ namespace: ns, key, value: null, base }])),
             ),
         ];

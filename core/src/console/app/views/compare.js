@@ -73,7 +73,7 @@ function Pair({ difference: { namespace, to: source, sealed, changes: list }, ba
             Form,
             { onSubmit: copy },
             h('h2', null, namespace),
-            h(Changes, { changes: list, reveal, name, titles: [namespace, source] }),
+            h(Changes, { changes: list, reveal: (key) => reveal(key, namespace), name, titles: [namespace, source] }),
             row(
                 submit('Copy the chosen keys into the draft', chosen.length === 0),
                 muted(obstacle),

@@ -34,6 +34,9 @@ function Unsaved({ list }) {
 
     /** @param {Record<string, string>} fields */
     async function onSubmit({ reason }) {
+        if (timing.mode === 'scheduled' && new Date(timing.at) <= new Date()) {
+            throw new Error('That time has passed. Choose a later one, or save now.');
+        }
         const write = isRollout
             ? { path: 'rollouts', body: rollout(list, timing), ifMatch: tried.data?.position }
             : { path: 'transactions', body: transaction(list, timing) };
@@ -44,7 +47,8 @@ function Unsaved({ list }) {
         } else if (saved.rollout) {
             go('rollout', { id: saved.rollout });
         } else {
-            go('arrival', { revision: saved.revision, ns: list[0].namespace });
+            const [ns, ...others] = new Set(list.map((change) => change.namespace));
+            go('arrival', { revision: saved.revision, ns, also: others.join('\n') || null });
         }
     }
 
@@ -75,6 +79,8 @@ function Unsaved({ list }) {
                         data.plan.map((line) => h('li', null, line)),
                     ),
                 ]),
+            timing.mode === 'scheduled' &&
+                note('info', 'Above is what it would do now. Nothing ends before it is due, and it is checked again then.'),
             removesForGood && note('bad', 'A removal cannot be temporary. Take it out of the draft, or save now.'),
             field('Reason', { name: 'reason', required: true }),
             row(

@@ -1,8 +1,10 @@
 // What the cluster is about to do by itself: rollouts, temporary values and scheduled changes.
 import { h, useState } from '../preact.js';
 import { Problem, refresh, send, useApi, useMissingGrant } from '../api.js';
-import { Dialog, all, badge, button, count, field, link, loaded, muted, note, pages, row, table, time } from '../ui.js';
-import { differences, value } from '../values.js';
+import { addToDraft } from '../draft.js';
+import { withoutMark } from '../save.js';
+import { Dialog, Form, all, badge, button, count, field, go, link, loaded, muted, note, pages, row, table, time } from '../ui.js';
+import { differences, isHidden, isSealed, value } from '../values.js';
 
 const TONES = /** @type {const} */ ({ running: 'info', paused: 'warn', promoted: 'good', aborted: 'bad' });
 const PENDING_MAX = 50;
@@ -18,7 +20,7 @@ export function Rollouts() {
                     badge(TONES[each.phase], each.progress),
                     each.namespaces.join(', '),
                     all(each.author, muted(time(each.started))),
-                    each.reason,
+                    withoutMark(each.reason),
                 ]),
                 'There is no rollout. Start one when you save a draft.',
             ),
@@ -35,11 +37,18 @@ export function Rollout({ at: { id } }) {
     const missing = useMissingGrant(found.data?.namespaces ?? []);
     /** @param {string} title @param {string} effect */
     const action = (title, effect) =>
-        h(Action, { key: title, title, effect, missing, path: `${path}/actions/${title.toLowerCase()}`, method: 'POST' });
+        h(Action, {
+            key: title === 'Advance' ? found.data?.step : title,
+            title,
+            effect,
+            missing,
+            path: `${path}/actions/${title.toLowerCase()}`,
+            method: 'POST',
+        });
     return all(
         h('h1', null, `Rollout ${id}`),
         loaded(found, (rollout) => [
-            row(badge(TONES[rollout.phase], rollout.phase), rollout.author, muted(time(rollout.started)), rollout.reason),
+            row(badge(TONES[rollout.phase], rollout.phase), rollout.author, muted(time(rollout.started)), withoutMark(rollout.reason)),
             steps(rollout),
             rollout.note && note('info', rollout.note),
             Boolean(rollout.cutOffHolders?.length) &&
@@ -114,9 +123,13 @@ export function Pending({ at }) {
         time(each.due),
         each.namespaces.join(', '),
         'key' in each
-            ? all(h('code', null, each.key), ' goes back to ', value(each.key, each.restores, found.reveal))
+            ? all(
+                  h('code', null, each.key),
+                  ' goes back to ',
+                  value(each.key, each.restores, (key) => found.reveal(key, each.namespace)),
+              )
             : each.changes.join(', '),
-        all(each.author, muted(each.reason)),
+        all(each.author, muted(withoutMark(each.reason))),
         h(Cancel, { key: each.id, pending: each }),
     ];
     return all(
@@ -132,17 +145,33 @@ export function Pending({ at }) {
     );
 }
 
-/** @param {{pending: Api['Pending']}} props */
+/** @param {{pending: Api['PendingList']['pending'][number]}} props */
 function Cancel({ pending }) {
     const missing = useMissingGrant(pending.namespaces);
     const [title, effect] =
         'key' in pending
             ? ['Make permanent', 'The temporary value stays, and the earlier one does not return.']
             : ['Cancel', 'The change does not take effect.'];
-    return all(
+    return row(
+        'key' in pending && endNow(pending, missing),
         h(Action, { title, effect, missing, path: 'pending/-', method: 'DELETE', query: { pendingName: pending.id } }),
         muted(missing),
     );
+}
+
+/** Drafts the value that would return. @param {Api['Expiry']} expiry @param {string} [missing] */
+function endNow({ namespace, key, restores }, missing) {
+    const onSubmit = async () => {
+        if (restores && isSealed(restores)) {
+            return go('history', { ns: namespace, key });
+        }
+        if (restores && isHidden(restores)) {
+            throw new Error('Show the earlier value first.');
+        }
+        addToDraft([{ namespace, key, value: restores ?? null, base: (await send('Head', 'head')).position }]);
+        go('draft');
+    };
+    return h(Form, { onSubmit }, h('button', { disabled: Boolean(missing) }, 'End now'));
 }
 
 /** A button for a write that is confirmed with a reason. @param {{title: string, effect: string, missing?: string, path: string, method: string, query?: Query}} props */

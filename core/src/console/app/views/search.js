@@ -16,7 +16,7 @@ export function Search({ at: { text = '' } }) {
                 matches.map((match) => [
                     link(match.namespace, 'browse', { ns: match.namespace, filter: match.key }),
                     h('code', null, match.key),
-                    value(match.key, match.value, found.reveal),
+                    value(match.key, match.value, (key) => found.reveal(key, match.namespace)),
                 ]),
                 'Nothing that you may read has this text. Secrets are not searched.',
             ),

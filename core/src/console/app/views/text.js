@@ -8,7 +8,7 @@ import { pathTitle } from './tree.js';
 
 /** @param {import('../ui.js').ViewProps} props */
 export function TextEditor({ at: { ns, format = 'yaml' } }) {
-    const stored = storageKey(`text:${format}:${ns}`);
+    const stored = storageKey(`work:${format}:${ns}`);
     /** @typedef {Api['Text'] & {edited?: string}} Edit */
     const [state, setState] = useState(
         /** @type {{data?: Edit, error?: Error}} */ ({ data: JSON.parse(sessionStorage.getItem(stored) ?? 'null') }),

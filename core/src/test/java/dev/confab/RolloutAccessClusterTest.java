@@ -40,7 +40,7 @@ final class RolloutAccessClusterTest {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(rollout().preview().plan())
                         .anyMatch(line -> line.contains("2 now"))
-                        .anyMatch(line -> line.endsWith("left out: billing; " + ADVICE)));
+                        .anyMatch(line -> line.contains("left out: billing; " + ADVICE)));
 
         String id;
         try (LogCapture log = new LogCapture()) {

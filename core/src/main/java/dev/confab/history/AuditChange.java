@@ -18,8 +18,19 @@ import java.util.Set;
 public record AuditChange(String what, String namespace, String key, Optional<String> before, Optional<String> after) {
 
     private static final String VALUE = "value";
-    private static final Set<String> BARE =
-            Set.of("label", "rollback", "compaction", "expiry", "scheduled", "rollout", "grant", "access-mode", "seal");
+    private static final Set<String> BARE = Set.of(
+            "label",
+            "rollback",
+            "compaction",
+            "expiry",
+            "scheduled",
+            "rollout",
+            "grant",
+            "access-mode",
+            "seal",
+            "exact-read",
+            "quota",
+            "rollout-note");
 
     /** What it shows has no value of the application's in it, and nothing is to be hidden. */
     boolean isBare() {

@@ -136,7 +136,10 @@ final class CommandTree {
             }
             boolean isCommand = failure.getCommandLine().getParent() == null
                     || command instanceof AccessCommand
-                    || command instanceof SealingCommand;
+                    || command instanceof SealingCommand
+                    || command instanceof QuotaCommand
+                    || command instanceof LimitsCommand
+                    || command instanceof TenantCommand;
             return isCommand ? "there is no command " + first : first + " is one argument too many";
         }
         return String.valueOf(failure.getMessage());

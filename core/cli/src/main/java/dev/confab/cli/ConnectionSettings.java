@@ -172,7 +172,11 @@ public record ConnectionSettings(Map<String, ?> said, Map<String, String> enviro
         return names;
     }
 
-    /** @throws IllegalArgumentException if it is nowhere */
+    /**
+     * Returns the value of that option.
+     *
+     * @throws IllegalArgumentException if it is nowhere
+     */
     public String require(String name) {
         return find(name)
                 .orElseThrow(() -> new IllegalArgumentException("--" + name.replace('.', '-') + " must be given too"));

@@ -29,7 +29,11 @@ public final class DurationConverter implements ITypeConverter<Duration> {
         }
     }
 
-    /** @throws IllegalArgumentException if it is none, or negative */
+    /**
+     * Parses a duration.
+     *
+     * @throws IllegalArgumentException if it is none, or negative
+     */
     public static Duration parse(String text) {
         return find(text)
                 .orElseThrow(() -> new IllegalArgumentException(

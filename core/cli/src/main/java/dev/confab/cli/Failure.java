@@ -73,7 +73,7 @@ public final class Failure {
             return violation;
         }
         String came = violation.came();
-        boolean isWord = came.equals("missing") || came.equals("(hidden)");
+        boolean isWord = ReleasedText.MISSING_VALUE.is(came) || ReleasedText.HIDDEN_VALUE.is(came);
         return new Violation(
                 violation.namespace(),
                 violation.key(),

@@ -22,7 +22,11 @@ public final class PastMoment {
                 : text.matches("\\d{4}-\\d{2}-\\d{2}T.*") ? instant(text).toString() : text;
     }
 
-    /** @throws IllegalArgumentException if it is no time */
+    /**
+     * Parses a point in time.
+     *
+     * @throws IllegalArgumentException if it is no time
+     */
     public static Instant instant(String text) {
         try {
             return OffsetDateTime.parse(text).toInstant();

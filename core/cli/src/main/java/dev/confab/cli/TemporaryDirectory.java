@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 public record TemporaryDirectory(Path path, Consumer<String> warnings) implements AutoCloseable {
 
     /**
+     * Creates one that only this user can read.
+     *
      * @param named the value of {@code TMPDIR}; without one, {@code /dev/shm} serves a container whose root file system is read-only
      * @throws RefusedException if no place is writable
      */

@@ -74,7 +74,13 @@ final class Call {
         this.request = request;
         this.query = query;
         this.caller = caller;
-        this.masks = query.is("masked") ? Optional.of(new Masks(query.find("reveal"))) : Optional.empty();
+        this.masks = query.is("masked")
+                ? Optional.of(new Masks(
+                        query.find("reveal"),
+                        query.find("revealIn"),
+                        namespace -> state.seals().covers(namespace),
+                        false))
+                : Optional.empty();
         if (masks.isPresent() && query.find("format").isPresent()) {
             throw new IllegalArgumentException(
                     "a file cannot be masked, since it might be imported; leave out format, or use /v1/texts");
@@ -299,6 +305,11 @@ final class Call {
 
     Optional<Masks> masks() {
         return masks;
+    }
+
+    /** Returns a stored value as the answer may have it. */
+    String shown(String namespace, String key, String value) {
+        return masks.map(all -> all.in(namespace).value(key, value)).orElse(value);
     }
 
     private Object shown(Record view) {

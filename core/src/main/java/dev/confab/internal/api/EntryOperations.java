@@ -19,6 +19,7 @@ import dev.confab.rollout.Usage;
 import dev.confab.schema.KeyRule;
 import dev.confab.schema.Rule;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A page of what an application sees, and who reads it. Layers that the caller may not read are left out and named. */
@@ -41,12 +43,11 @@ final class EntryOperations {
         State state = call.state();
         String own = call.readableNamespace();
         List<String> layers = readableLayers(call);
-        Lowest keys = keys(call, layers);
+        NamePage keys = keys(call, layers);
         LayeredValues values = merge(state, layers, keys.page());
         return new EntryPage(
                 call.position().toString(),
                 state.namespace(own).size(),
-                state.seals().covers(own),
                 LayerReads.layers(call).namespaces().stream()
                         .filter(name -> state.namespace(name).size() > 0 && !layers.contains(name))
                         .toList(),
@@ -94,9 +95,9 @@ final class EntryOperations {
                 .toList();
     }
 
-    private static Lowest keys(Call call, List<String> layers) {
+    private static NamePage keys(Call call, List<String> layers) {
         String part = call.query().find("filter").orElse("").toLowerCase(Locale.ROOT);
-        Lowest keys = new Lowest(call, PAGE_KEYS);
+        NamePage keys = new NamePage(call, PAGE_KEYS);
         for (String layer : layers) {
             call.state().namespace(layer).values().forEachKey(key -> {
                 if (keys.wants(key) && key.toLowerCase(Locale.ROOT).contains(part)) {
@@ -109,13 +110,16 @@ final class EntryOperations {
 
     /** Merges only those keys, with their other spellings and the rest of their lists. */
     private static LayeredValues merge(State state, List<String> layers, List<String> keys) {
+        List<String> contested = keys.stream()
+                .map(Namespace::rootOf)
+                .distinct()
+                .filter(root -> isInSeveral(state, layers, root))
+                .toList();
         Map<String, Namespace> parts = new HashMap<>();
         for (String layer : layers) {
             Namespace whole = state.namespace(layer);
             Map<String, VersionedValue> part = new HashMap<>();
-            Stream<String> related = layers.size() == 1
-                    ? Stream.empty()
-                    : keys.stream().map(Namespace::rootOf).distinct().flatMap(root -> whole.related(root).stream());
+            Stream<String> related = contested.stream().flatMap(root -> whole.related(root).stream());
             Stream.concat(keys.stream(), related)
                     .forEach(key -> whole.get(key).ifPresent(value -> part.put(key, value)));
             parts.put(layer, Namespace.of(part));
@@ -123,12 +127,22 @@ final class EntryOperations {
         return LayeredValues.of(new Layers(List.of(), layers), Keyring.EMPTY, state.showing(State.EMPTY, parts));
     }
 
+    /** The largest layer is asked last, and only if another has the root, since it builds an index for the answer. */
+    private static boolean isInSeveral(State state, List<String> layers, String root) {
+        List<Namespace> bySize = layers.stream()
+                .map(state::namespace)
+                .sorted(Comparator.comparingInt(Namespace::size))
+                .toList();
+        Predicate<Namespace> hasRoot = layer -> !layer.related(root).isEmpty();
+        return bySize.stream().limit(layers.size() - 1L).anyMatch(hasRoot)
+                && bySize.stream().filter(hasRoot).limit(2).count() > 1;
+    }
+
     /** A value is masked before it is cut, since half a password is not recognized. */
     private static EntryView entry(Call call, LayeredValues values, String key) {
         String layer = Objects.requireNonNull(values.layerNameOf(key));
         VersionedValue stored = call.state().namespace(layer).get(key).orElseThrow();
-        String value =
-                call.masks().map(masks -> masks.value(key, stored.value())).orElse(stored.value());
+        String value = call.shown(layer, key, stored.value());
         List<String> overridden = new ArrayList<>();
         values.forEachLayer(key, (name, any) -> overridden.add(name));
         overridden.remove(layer);

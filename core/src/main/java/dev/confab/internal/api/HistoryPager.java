@@ -63,7 +63,7 @@ final class HistoryPager {
             call.reserve(DECODED_COPIES * Math.max(0, bytes - largestPieceBytes));
         } catch (Problem e) {
             throw e.type() == Problem.Type.LIMIT_EXCEEDED && count == 1
-                    ? e.withAdvice("Or go on before this large commit: upTo=" + (upTo - 1))
+                    ? e.withAdvice("Or skip this large commit: upTo=" + (upTo - 1))
                     : e;
         }
         largestPieceBytes = Math.max(largestPieceBytes, bytes);

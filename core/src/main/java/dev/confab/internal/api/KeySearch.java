@@ -34,13 +34,14 @@ public final class KeySearch {
     static Record answer(Call call) {
         KeySearch search = new KeySearch(call.body(SearchBody.class));
         search.matchesMax = call.query().number("first").orElse(Long.MAX_VALUE);
-        call.masks().ifPresent(masks -> search.mask = masks::value);
+
         Optional<String> last = Optional.empty();
         for (String name : Reads.names(call, search.search.in(), false)) {
             if (search.chars > call.pageBytes() || search.matches.size() >= search.matchesMax) {
                 return search.result(last);
             }
             int before = search.matches.size();
+            search.mask = (key, value) -> call.shown(name, key, value);
             search.add(
                     name,
                     call.state().seals().covers(name),
@@ -56,10 +57,7 @@ public final class KeySearch {
         values.forEach((key, value) -> {
             boolean isCiphertext = isSealed && PublicSealKey.idOf(value).isPresent();
             unsearched += isCiphertext && !search.onlyKeys() ? 1 : 0;
-            boolean isInValue = !search.onlyKeys()
-                    && !isCiphertext
-                    && isIn(value)
-                    && isIn(mask.apply(key, value).replace(Passwords.HIDDEN, "\0"));
+            boolean isInValue = !search.onlyKeys() && !isCiphertext && isIn(value) && isInShown(key, value);
             if (matches.size() < matchesMax && (isInValue || (!search.onlyValues() && isInKey(key)))) {
                 matches.add(new SearchMatch(namespace, key, value, isSealed));
                 chars += namespace.length() + key.length() + value.length();
@@ -69,6 +67,12 @@ public final class KeySearch {
 
     public SearchPage result(Optional<String> next) {
         return new SearchPage(matches, namespaces, unsearched, next);
+    }
+
+    /** A match inside a secret would reveal it. */
+    private boolean isInShown(String key, String value) {
+        String shown = mask.apply(key, value);
+        return shown.equals(value) || (!shown.equals(Masks.SEALED) && isIn(shown.replace(Passwords.HIDDEN, "\0")));
     }
 
     private boolean isInKey(String key) {

@@ -1,9 +1,11 @@
 package dev.confab.internal.api;
 
 import dev.confab.internal.api.message.ValueMessages.ViolationView;
+import dev.confab.internal.history.ComparisonText;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Passwords;
+import dev.confab.internal.text.ReleasedText;
 import dev.confab.internal.text.SecretNames;
 import dev.confab.sealing.PublicSealKey;
 import java.util.Collection;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +25,13 @@ import org.jspecify.annotations.Nullable;
  * Immutable.
  *
  * @param revealed the key whose values the user has asked for
+ * @param revealedIn the only namespace in which it is revealed, if an answer has several
+ * @param hasSeal whether a namespace is under a seal
+ * @param isSealed whether the values are under a seal. Those from before it are not encrypted, but just as secret
  */
-record Masks(Optional<String> revealed) {
+record Masks(Optional<String> revealed, Optional<String> revealedIn, Predicate<String> hasSeal, boolean isSealed) {
 
-    static final String SEALED = "<sealed>";
+    static final String SEALED = ComparisonText.SEALED;
 
     private static final Set<String> VALUES = Set.of("value", "values", "before", "after", "restores", "found");
     private static final Set<String> BY_KEY = Set.of("values", "rules", "keys");
@@ -34,16 +40,25 @@ record Masks(Optional<String> revealed) {
             "rejecting", "unwell", "otherNodes", "note", "summary", "problem", "problems", "reason", "detail", "plan");
     private static final Set<String> RULES = Set.of("rule", "rules", "expected");
 
-    /** A word of a message that may be a key, or a key with its version. */
-    private static final Pattern KEY = Pattern.compile("(?<![^\\s(])([^\\s@(]++)(@\\d)?");
+    /** A word of a message that may be a key, and what makes that likely: a version, a comma or a colon. */
+    private static final Pattern KEY = Pattern.compile("(?<![^\\s(])([^\\s@(),:;]++)(@\\d|[,:])?");
 
     /** Returns the JSON of a view or a problem, masked. */
     Object apply(Object answer) {
         return Objects.requireNonNull(mask(answer, "", ""));
     }
 
+    /** Returns the masks for the values of one namespace. */
+    Masks in(String namespace) {
+        return new Masks(
+                revealed.filter(key -> revealedIn.orElse(namespace).equals(namespace)),
+                revealedIn,
+                hasSeal,
+                isSealed || hasSeal.test(namespace));
+    }
+
     String value(String key, String value) {
-        if (value.equals(SEALED) || PublicSealKey.idOf(value).isPresent()) {
+        if (isSealed || value.equals(SEALED) || PublicSealKey.idOf(value).isPresent()) {
             return SEALED;
         }
         return revealed.equals(Optional.of(key)) ? value : Passwords.shown(key, value);
@@ -53,7 +68,8 @@ record Masks(Optional<String> revealed) {
         if (json instanceof Record view) {
             return mask(Json.copyOf(view), "", key);
         } else if (json instanceof JsonObject problem) {
-            return mask(Problem.read(problem).masked(this).json().members(), "", key);
+            JsonObject masked = Problem.read(problem).masked(this).json();
+            return Json.object().withAll(masked.members()).with("detail", message(masked.text("detail")));
         } else if (json instanceof Collection<?> elements) {
             return elements.stream().map(each -> mask(each, member, key)).toList();
         } else if (json instanceof Map<?, ?> members) {
@@ -65,21 +81,28 @@ record Masks(Optional<String> revealed) {
     private Map<Object, @Nullable Object> maskMembers(Map<?, ?> members, String member, String outerKey) {
         boolean isByKey = BY_KEY.contains(member);
         String key = members.get("key") instanceof String own ? own : outerKey;
+        Masks inner = isByKey || BY_NODE.contains(member) ? this : within(members);
         Map<Object, @Nullable Object> masked = new LinkedHashMap<>();
         members.forEach((name, value) -> masked.put(
                 name,
-                mask(
+                inner.mask(
                         value,
                         isByKey || BY_NODE.contains(member) ? member : String.valueOf(name),
                         isByKey ? String.valueOf(name) : key)));
         return masked;
     }
 
+    private Masks within(Map<?, ?> view) {
+        Masks flagged =
+                Objects.equals(view.get("sealed"), true) ? new Masks(revealed, revealedIn, hasSeal, true) : this;
+        return view.get("namespace") instanceof String namespace ? flagged.in(namespace) : flagged;
+    }
+
     private String text(String text, String member, String key) {
         if (VALUES.contains(member)) {
-            return member.equals("found") && text.equals("missing") ? text : value(key, text);
+            return member.equals("found") && ReleasedText.MISSING_VALUE.is(text) ? text : value(key, text);
         } else if (RULES.contains(member)) {
-            return text.contains("default=") || text.contains("one-of=") || text.startsWith("one of")
+            return text.contains("default=") || text.contains("one-of=") || ReleasedText.ONE_OF.begins(text)
                     ? value(key, text)
                     : text;
         } else if (MESSAGES.contains(member)) {

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** The parameters of a request, from its path and its query. A malformed one is an {@link IllegalArgumentException}. Immutable. */
 final class Query {
     /** Those that every route has. */
-    static final List<String> COMMON = List.of("atLeast", "timeout", "masked", "reveal");
+    static final List<String> COMMON = List.of("atLeast", "timeout", "masked", "reveal", "revealIn");
 
     private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");
 

@@ -43,7 +43,7 @@ final class TextOperations {
         body.changes().forEach((key, value) -> values.compute(key, (same, old) -> value));
         AtomicInteger count = new AtomicInteger();
         call.masks()
-                .ifPresent(masks -> values.replaceAll((key, value) -> MASK.matcher(masks.value(key, value))
+                .ifPresent(masks -> values.replaceAll((key, value) -> MASK.matcher(call.shown(namespace, key, value))
                         .replaceAll(mask -> "<$1-" + count.incrementAndGet() + ">")));
         return new TextView(
                 call.position().toString(),

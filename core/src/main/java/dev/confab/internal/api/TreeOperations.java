@@ -27,7 +27,7 @@ final class TreeOperations {
     /** The paths one segment below {@code in} that are, or lead to, a namespace with keys which the caller may read. */
     static Record children(Call call) {
         String above = call.query().find("in").map(path -> path + "/").orElse("");
-        Lowest paths = new Lowest(call, PAGE_BRANCHES);
+        NamePage paths = new NamePage(call, PAGE_BRANCHES);
         Set<String> parents = new HashSet<>();
         call.state().forEachNamespace((name, namespace) -> {
             if (namespace.size() > 0 && name.startsWith(above) && !SystemNamespaces.isReserved(name)) {

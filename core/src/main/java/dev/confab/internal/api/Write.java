@@ -68,7 +68,7 @@ final class Write {
     /**
      * Checks that right in a namespace that it changes. A dry run needs only {@code READ}, and reports what is missing.
      *
-     * @throws Problem if it is missing, and either {@code READ} is missing too, or it is a real write that the voters do not check
+     * @throws Problem if it is missing, and either {@code READ} below the namespace is missing too, or it is a real write that the voters do not check
      */
     Write requireRight(Right right, String namespace) {
         keysByNamespace.computeIfAbsent(Call.namespace(namespace), absent -> new HashSet<>());
@@ -77,8 +77,8 @@ final class Write {
         }
         Optional<Problem> missing = call.caller().denial(call.state(), right, namespace);
         if (missing.isPresent()
-                && (!(isDryRun || call.mayReadBelow(namespace))
-                        || !(isDryRun || call.caller().isKnownToVoters()))) {
+                && !isDryRun
+                && !(call.mayReadBelow(namespace) && call.caller().isKnownToVoters())) {
             throw missing.get();
         }
         denial = denial.or(() -> missing);

@@ -20,11 +20,6 @@ public final class Members extends LinkedHashMap<String, Object> {
         return this;
     }
 
-    /** Adds a member only if it is true. */
-    public Members flag(String name, boolean value) {
-        return value ? with(name, true) : this;
-    }
-
     /** Adds those members. */
     public Members withAll(Map<String, ?> more) {
         more.forEach(this::with);

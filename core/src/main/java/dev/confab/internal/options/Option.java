@@ -1,6 +1,6 @@
 package dev.confab.internal.options;
 
-import dev.confab.ConfabOptions.Builder;
+import dev.confab.ConfabOptions;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -18,7 +18,7 @@ public record Option(
         String byDefault,
         String description,
         boolean isForApplications,
-        BiConsumer<OptionSource, Builder> reader) {
+        BiConsumer<OptionSource, ConfabOptions.Builder> reader) {
 
     /** Returns an option that another row or the front end reads. Takes {@code name} or {@code name=default}. */
     static Option of(String entry, String type) {
@@ -30,13 +30,13 @@ public record Option(
         return of(entry, type.getName());
     }
 
-    static <T> Option of(String entry, Class<T> type, BiConsumer<Builder, T> setter) {
+    static <T> Option of(String entry, Class<T> type, BiConsumer<ConfabOptions.Builder, T> setter) {
         Option option = of(entry, type);
         return option.readBy((source, options) -> source.naming(
                 option.name, () -> source.find(option.name, type).ifPresent(value -> setter.accept(options, value))));
     }
 
-    static Option flag(String name, Consumer<Builder> setter) {
+    static Option flag(String name, Consumer<ConfabOptions.Builder> setter) {
         return of(name + "=false", Boolean.class, (options, isSet) -> {
             if (isSet) {
                 setter.accept(options);
@@ -44,19 +44,20 @@ public record Option(
         });
     }
 
-    static <K, V> Option map(String name, Class<K> keys, Class<V> values, Function<Builder, BiConsumer<K, V>> setter) {
+    static <K, V> Option map(
+            String name, Class<K> keys, Class<V> values, Function<ConfabOptions.Builder, BiConsumer<K, V>> setter) {
         return of(name, "java.util.Map<" + keys.getName() + "," + values.getName() + ">")
                 .readBy((source, options) ->
                         source.naming(name, () -> source.map(name, keys, values).forEach(setter.apply(options))));
     }
 
-    static <T extends Record> Option groups(String name, Class<T> type, BiConsumer<T, Builder> setter) {
+    static <T extends Record> Option groups(String name, Class<T> type, BiConsumer<T, ConfabOptions.Builder> setter) {
         return of(name, "java.util.List<java.util.Map<java.lang.String,java.lang.Object>>")
                 .readBy((source, options) -> source.groups(name, type)
                         .forEach((own, group) -> source.naming(own, () -> setter.accept(group, options))));
     }
 
-    Option readBy(BiConsumer<OptionSource, Builder> other) {
+    Option readBy(BiConsumer<OptionSource, ConfabOptions.Builder> other) {
         return new Option(name, type, byDefault, description, isForApplications, other);
     }
 

@@ -1,6 +1,6 @@
 package dev.confab.internal.options;
 
-import dev.confab.ConfabOptions.Builder;
+import dev.confab.ConfabOptions;
 import dev.confab.gossip.transport.Tls;
 import dev.confab.history.HistoryOptions;
 import dev.confab.settings.ByteSize;
@@ -48,17 +48,17 @@ public final class OptionGroups {
                 source.require("tls.trust-store-password").toCharArray());
     }
 
-    static void setSeeds(OptionSource source, Builder options) {
+    static void setSeeds(OptionSource source, ConfabOptions.Builder options) {
         source.naming("seeds", () -> source.findList("seeds").ifPresent(options::seeds));
     }
 
-    static void setHttpApi(OptionSource source, Builder options) {
+    static void setHttpApi(OptionSource source, ConfabOptions.Builder options) {
         Function<String, Optional<String>> joined =
                 name -> source.findList(name).map(all -> String.join(",", all)).filter(text -> !text.isBlank());
         source.naming("http-api", () -> ApiProperties.read(joined).ifPresent(options::httpApi));
     }
 
-    static void setHistory(OptionSource source, Builder options) {
+    static void setHistory(OptionSource source, ConfabOptions.Builder options) {
         source.naming("history", () -> {
             HistoryOptions history = HistoryOptions.DEFAULT;
             history = source.find("history.commits", Integer.class)
@@ -74,7 +74,7 @@ public final class OptionGroups {
         });
     }
 
-    static void setBundle(Builder options, String place) {
+    static void setBundle(ConfabOptions.Builder options, String place) {
         if (place.startsWith(CLASS_PATH)) {
             options.bundleResource(
                     place.substring(CLASS_PATH.length()), Thread.currentThread().getContextClassLoader());

@@ -1,6 +1,6 @@
 package dev.confab.internal.options;
 
-import dev.confab.ConfabOptions.Builder;
+import dev.confab.ConfabOptions;
 import dev.confab.Durability;
 import dev.confab.gossip.DnsDiscovery;
 import dev.confab.gossip.transport.ClusterSecret;
@@ -21,15 +21,15 @@ public final class OptionTable {
                     .forApplications()
                     .is(
                             "Namespace of the application, such as prod/acme/orders; it is read over prod/acme, prod and global. Without one no node starts."),
-            Option.of("cluster=confab", String.class, Builder::cluster)
+            Option.of("cluster=confab", String.class, ConfabOptions.Builder::cluster)
                     .is("Name of the cluster. Nodes of clusters with other names are turned away."),
-            Option.of("node", String.class, Builder::node)
+            Option.of("node", String.class, ConfabOptions.Builder::node)
                     .is(
                             "Name of this node, unique in the cluster and the same after each restart. By default that of its seed, or the application's name with the host's; with founders, the host name."),
-            Option.of("listen", String.class, Builder::listen)
+            Option.of("listen", String.class, ConfabOptions.Builder::listen)
                     .is(
                             "Where this node listens, host:port. By default its address in the seeds, else port 7600; without seeds a free port on loopback; with founders, all interfaces and the discovery's port."),
-            Option.of("advertise", String.class, Builder::advertise)
+            Option.of("advertise", String.class, ConfabOptions.Builder::advertise)
                     .is(
                             "Where others reach this node, host:port, if that is not where it listens. By default with founders, the pod's IP address."),
             Option.of("seeds", TEXTS)
@@ -39,10 +39,10 @@ public final class OptionTable {
             Option.of("discovery", String.class, (to, name) -> to.discovery(DnsDiscovery.of(name)))
                     .is(
                             "host:port of a DNS name with an address for each node, such as a headless service. Finds the cluster when all seeds are gone."),
-            Option.of("founders", Integer.class, Builder::founders)
+            Option.of("founders", Integer.class, ConfabOptions.Builder::founders)
                     .is(
                             "How many discovered nodes found the cluster, in place of seeds: 1 to 7, at most the number of replicas. For the pods of a Kubernetes Deployment; needs discovery and data-directory."),
-            Option.flag("single", Builder::single)
+            Option.flag("single", ConfabOptions.Builder::single)
                     .is(
                             "Whether a node that listens beyond loopback without seeds is meant to be a cluster of its own."),
             Option.of("data-directory", String.class, (to, path) -> to.dataDirectory(Path.of(path)))
@@ -55,7 +55,7 @@ public final class OptionTable {
                     .forApplications()
                     .is(
                             "Configuration that the application ships for a start without the others: a file, or classpath: and the name of a resource."),
-            Option.of("durability=fsync", Durability.class, Builder::durability)
+            Option.of("durability=fsync", Durability.class, ConfabOptions.Builder::durability)
                     .is("What an acknowledged write survives; the same on all voters."),
             Option.of("tls.certificate", String.class)
                     .readBy((from, to) -> OptionGroups.tls(from).ifPresent(to::tls))
@@ -107,20 +107,20 @@ public final class OptionTable {
             Option.of("secret-file", String.class, (to, path) -> to.secret(ClusterSecret.fromFile(Path.of(path))))
                     .is(
                             "File with the secret of the cluster, which lets nodes probe each other with authenticated datagrams."),
-            Option.flag("insecure", Builder::insecure)
+            Option.flag("insecure", ConfabOptions.Builder::insecure)
                     .is(
                             "Whether the node may listen beyond loopback without TLS: whoever reaches the port can read and write everything."),
-            Option.of("voters", Integer.class, Builder::voters)
+            Option.of("voters", Integer.class, ConfabOptions.Builder::voters)
                     .is(
                             "How many voters there should be: 3, 5 or 7. By default as many as there were seeds, 3 at least."),
-            Option.of("voter-patience=2m", Duration.class, Builder::voterPatience)
+            Option.of("voter-patience=2m", Duration.class, ConfabOptions.Builder::voterPatience)
                     .is(
                             "How long a voter may be unreachable before another node votes in its place. By default with founders, 10s."),
-            Option.of("spread-voters=true", Boolean.class, Builder::spreadVoters)
+            Option.of("spread-voters=true", Boolean.class, ConfabOptions.Builder::spreadVoters)
                     .is("Whether the leader moves votes to spread them over regions, zones and hosts."),
             Option.map("labels", String.class, String.class, to -> to::label)
                     .is("What all other nodes see of this one; region, zone and host say where it runs. At most 8."),
-            Option.flag("ephemeral", Builder::ephemeral)
+            Option.flag("ephemeral", ConfabOptions.Builder::ephemeral)
                     .is("Whether this node may vanish at any time: it votes only if no other can."),
             Option.of("http-api.listen", String.class)
                     .readBy(OptionGroups::setHttpApi)
@@ -144,25 +144,25 @@ public final class OptionTable {
             Option.of("http-api.login.client-id", String.class).is("The console's public client at that provider."),
             Option.of("http-api.login.scope=openid", String.class)
                     .is("The scope with which the provider issues access tokens for Confab."),
-            Option.of("status-page", String.class, Builder::statusPage)
+            Option.of("status-page", String.class, ConfabOptions.Builder::statusPage)
                     .is(
                             "Where this node shows its status page, host:port. Other machines get /live, /ready and /metrics alone. Without one there is no page."),
-            Option.flag("status-page-beyond-loopback", Builder::statusPageBeyondLoopback)
+            Option.flag("status-page-beyond-loopback", ConfabOptions.Builder::statusPageBeyondLoopback)
                     .is("Whether other machines see the status page too, without values."),
-            Option.of("write-deadline=5s", Duration.class, Builder::writeDeadline)
+            Option.of("write-deadline=5s", Duration.class, ConfabOptions.Builder::writeDeadline)
                     .is("How long a write may take."),
-            Option.of("live-within=20s", Duration.class, Builder::liveWithin)
+            Option.of("live-within=20s", Duration.class, ConfabOptions.Builder::liveWithin)
                     .is("How old a view may be to count as live."),
-            Option.of("live-start-within=3s", Duration.class, Builder::liveStartWithin)
+            Option.of("live-start-within=3s", Duration.class, ConfabOptions.Builder::liveStartWithin)
                     .is("How long a start waits for the cluster to confirm the copy on disk."),
-            Option.of("close-within", Duration.class, Builder::closeWithin)
+            Option.of("close-within", Duration.class, ConfabOptions.Builder::closeWithin)
                     .is(
                             "How long closing the node may take, 5s to 10m. Voters that close at the same time hand over one after the other, so give them most of the pod's grace period. 5s by default, 20s with confab.founders."),
             Option.of("ready-within=1m", Duration.class)
                     .forApplications()
                     .is(
                             "How long a start waits for a configuration to read before the application gives up. By default with founders, without a limit."),
-            Option.of("election-timeout=500ms", Duration.class, Builder::electionTimeout)
+            Option.of("election-timeout=500ms", Duration.class, ConfabOptions.Builder::electionTimeout)
                     .is("How long a voter waits for its leader before it calls an election."),
             Option.of("history.enabled=true", Boolean.class)
                     .readBy(OptionGroups::setHistory)
@@ -189,7 +189,7 @@ public final class OptionTable {
     private OptionTable() {}
 
     /** Sets the options that the source has; throws an {@link IllegalArgumentException} that names one which is refused. */
-    public static void read(OptionSource source, Builder options, boolean isApplication) {
+    public static void read(OptionSource source, ConfabOptions.Builder options, boolean isApplication) {
         for (Option option : ALL) {
             if (isApplication || !option.isForApplications()) {
                 option.reader().accept(source, options);

@@ -23,7 +23,6 @@ import dev.confab.internal.write.BearerToken;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.RulesUpgradeRequiredException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -171,8 +170,8 @@ public final class Permissions {
         if (principal.startsWith(CERTIFICATE)) {
             return CompletableFuture.completedFuture(Optional.empty());
         } else if (principal.contains("*")) {
-            return CompletableFuture.completedFuture(Optional.of(principal
-                    + " matches only that very text, since * is no wildcard; grant to each subject, or to a group"));
+            return CompletableFuture.completedFuture(Optional.of(
+                    principal + " is matched literally, since * is no wildcard; grant to each subject, or to a group"));
         }
         String issuer = principal.substring(0, principal.indexOf(':')).replaceFirst("^[a-z]+@?", "");
         return afterSync(deadline, leader::issuers)
@@ -198,11 +197,6 @@ public final class Permissions {
                 ? Optional.of(principal + " has the last ADMIN on " + namespace
                         + "; without it only a voter's certificate can grant there")
                 : Optional.empty();
-    }
-
-    /** The time by which the leader would judge a write now. */
-    public Instant now() {
-        return Instant.now();
     }
 
     /** See {@link Capacity#overbooked}. */

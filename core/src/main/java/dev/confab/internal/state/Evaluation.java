@@ -362,7 +362,7 @@ final class Evaluation {
             refused = limits.scheduleTooLarge(schedule, time);
         }
         if (refused == null) {
-            refused = QuotaCheck.unownable(before, schedule);
+            refused = QuotaCheck.refuseScheduledCancellation(before, schedule);
         }
         if (refused != null) {
             return Applied.of(refused);

@@ -113,13 +113,13 @@ record KeySet(List<Key> keys, List<Skipped> skipped) {
         return candidates(token).stream().filter(token::isSignedWith).findFirst();
     }
 
-    /** An id is optional on both sides, and several keys may share one. */
     /** Whether the token names one of these keys, so that no newer key could verify it. */
     boolean hasKeyOf(SignedToken token) {
         return candidates(token).stream()
                 .anyMatch(key -> key.id() != null && key.id().equals(token.keyId()));
     }
 
+    /** An id is optional on both sides, and several keys may share one. */
     private List<Key> candidates(SignedToken token) {
         String id = token.keyId();
         return keys.stream()

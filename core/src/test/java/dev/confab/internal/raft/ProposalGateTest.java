@@ -167,7 +167,7 @@ final class ProposalGateTest {
     }
 
     @Test
-    void shouldStampOnlyGroupsWithAGrantAndRefuseACallerThatIsStillTooLarge() {
+    void shouldStampOnlyGroupsWithAGrantAndNoMoreThanFit() {
         List<String> groups =
                 IntStream.range(0, 200).mapToObj(i -> "group:team-" + i).toList();
         Caller alice = Caller.ofToken("user:alice", groups);
@@ -180,8 +180,10 @@ final class ProposalGateTest {
         groups.forEach(group -> send(Caller.LEADER, Grants.grant(new Grant(group, "test", Right.WRITE))));
 
         assertThat(decide(alice, first)).as("a retry").isInstanceOf(Decision.Decided.class);
-        assertThat(((Decision.Invalid) decide(alice, LedgerFixtures.batch(put()))).toFailure())
-                .hasMessageContaining("user:alice must be at most 1000 bytes");
+        assertThat(decide(alice, LedgerFixtures.batch(put()))).isInstanceOf(Decision.Decided.class);
+        assertThat(Batch.decode(log.get(log.size() - 1)).callers())
+                .singleElement()
+                .satisfies(stamp -> assertThat(stamp.groups()).hasSizeBetween(1, 100));
     }
 
     @Test

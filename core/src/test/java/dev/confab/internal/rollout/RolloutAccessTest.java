@@ -19,6 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What the leader and the preview make of nodes without READ. The certificate "orders" has it, "billing" does not. */
 final class RolloutAccessTest {
 
+    private static final String ADVICE =
+            "grant READ on app to cert:billing (with --exact on each, unless they may read all below)";
+
     private static final Map<String, String> SHOP = Map.of("application", "shop");
     private static final Audience AUDIENCE = Audience.nodes().label("application", "shop");
 
@@ -27,7 +30,7 @@ final class RolloutAccessTest {
     @Test
     void shouldNameTheGrantIfNoNodeHasReadAndGoOnWithIt() {
         join("billing-0", "billing");
-        String why = "none of the nodes with application=shop has READ; grant READ on app to cert:billing";
+        String why = "none of the nodes with application=shop has READ; " + ADVICE;
         assertThat(fleet.forecast())
                 .containsExactly("warning: " + why, "it would pause before the first step, and not be promoted");
         fleet.run(40);
@@ -48,11 +51,11 @@ final class RolloutAccessTest {
 
         assertThat(fleet.forecast())
                 .contains(
-                        "warning: nodes that read the keys are left out for lack of READ: billing-0; grant READ on app to cert:billing",
+                        "warning: nodes that read the keys are left out for lack of READ: billing-0; " + ADVICE,
                         "it would pause at step 1, and not be promoted");
         fleet.run(200);
 
-        assertThat(fleet.summary()).startsWith("paused").endsWith("grant READ on app to cert:billing");
+        assertThat(fleet.summary()).startsWith("paused").endsWith(ADVICE);
     }
 
     @ParameterizedTest
@@ -61,7 +64,7 @@ final class RolloutAccessTest {
         fleet = create(isForRequests ? Audience.requests() : AUDIENCE, Step.percent(50));
         fleet.uses.put(join("orders-0", "orders"), SimulatedRollout.reads(0b01));
         join("billing-0", "billing");
-        String why = "only nodes without READ read app b; grant READ on app to cert:billing";
+        String why = "only nodes without READ read app b; " + ADVICE;
         assertThat(fleet.forecast()).contains("warning: " + why, "it would pause at step 1, and not be promoted");
         fleet.run(200);
         assertThat(fleet.summary()).startsWith("paused").endsWith(why);
@@ -84,7 +87,7 @@ final class RolloutAccessTest {
         fleet.stop(reader, MemberState.LEFT);
         fleet.run(200);
 
-        assertThat(fleet.summary()).startsWith("paused").endsWith("grant READ on app to cert:billing");
+        assertThat(fleet.summary()).startsWith("paused").endsWith(ADVICE);
     }
 
     @Test
@@ -96,7 +99,7 @@ final class RolloutAccessTest {
         assertThat(fleet.forecast())
                 .contains(
                         "step 1: 2 nodes, with 1 of the 1 that read the keys, observed for 1m",
-                        "warning: once grants are enforced, nodes without READ are left out: billing-0; grant READ on app to cert:billing");
+                        "warning: once grants are enforced, nodes without READ are left out: billing-0; " + ADVICE);
         fleet.run(70);
 
         assertThat(fleet.summary()).startsWith("promoted").contains("2 nodes stayed well");

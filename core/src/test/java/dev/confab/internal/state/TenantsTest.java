@@ -118,7 +118,7 @@ final class TenantsTest {
                                 .map(RolloutRecord::id)
                                 .findFirst()
                                 .orElse("r0"),
-                        RolloutAction.values()[random.nextInt(5)]);
+                        List.of(RolloutAction.values()).get(random.nextInt(5)));
             case 6 -> put(SystemNamespaces.labels(namespace), "1");
             case 7 -> Grants.grant(new ExactRead("user:a", namespace));
             case 8 -> Grants.revoke("user:a", namespace);

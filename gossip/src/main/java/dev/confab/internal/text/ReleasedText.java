@@ -28,7 +28,16 @@ public enum ReleasedText {
     NEEDS_DECRYPTION("decrypted to check the rule"),
 
     /** Likewise, if a sealed text is damaged. */
-    DAMAGED_SEALED_TEXT("plaintext or a whole sealed text");
+    DAMAGED_SEALED_TEXT("plaintext or a whole sealed text"),
+
+    /** What a violation has found of a required key. */
+    MISSING_VALUE("missing"),
+
+    /** What a violation has found of a secret. */
+    HIDDEN_VALUE("(hidden)"),
+
+    /** Begins what a violation expects of a key with a list of allowed values. */
+    ONE_OF("one of");
 
     private final String text;
 

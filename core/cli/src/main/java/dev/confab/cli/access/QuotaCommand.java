@@ -31,7 +31,7 @@ public final class QuotaCommand extends PermissionCommand {
     @Override
     protected Report run(ClusterClient cluster) {
         QuotaList list = list(cluster, program());
-        Table table = new Table("PREFIX", "OF", "USED", "MAX");
+        Table table = new Table("PREFIX", "BOUND", "USED", "MAX");
         list.quotas()
                 .forEach(quota -> quota.max()
                         .forEach((name, max) -> table.row(

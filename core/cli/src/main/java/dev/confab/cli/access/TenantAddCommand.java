@@ -152,7 +152,7 @@ final class TenantAddCommand extends PermissionCommand {
         } catch (Problem e) {
             program()
                     .complain(Escapes.line(
-                            "stopped at: " + step + "; the steps before it are made, and the command can be repeated"));
+                            "stopped at: " + step + "; the earlier steps are done, and the command can be repeated"));
             throw e;
         }
     }

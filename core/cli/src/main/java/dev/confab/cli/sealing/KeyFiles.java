@@ -28,7 +28,11 @@ public record KeyFiles(Map<Path, SealKey> keys) {
     /** A key and a prefix that it belongs to. */
     public record Fit(String prefix, SealKey key) {}
 
-    /** @throws IllegalArgumentException if a file holds no private key */
+    /**
+     * Reads the private keys in those files.
+     *
+     * @throws IllegalArgumentException if a file holds no private key
+     */
     public static KeyFiles read(List<Path> files) {
         Map<Path, SealKey> keys = new LinkedHashMap<>();
         files.forEach(file -> keys.computeIfAbsent(file, SealKey::pem));

@@ -21,7 +21,6 @@ public interface BrowseMessages {
     record EntryPage(
             String position,
             long keys,
-            @Json.Flag boolean sealed,
             List<String> unreadableLayers,
             List<EntryView> entries,
             Optional<String> next) {}

@@ -127,7 +127,7 @@ public final class Planner {
         if (wanted(namespace, key).equals(pending.restores())) {
             newValues(namespace).remove(key);
             leftTemporary.add(pending.id());
-            warnings.add(temporary + ", which stays; the files agree with what returns then");
+            warnings.add(temporary + ", which stays; the files match the value that will be restored");
         } else if (newValues(namespace).containsKey(key)) {
             warnings.add(temporary + ", which this plan replaces");
         } else {
@@ -159,7 +159,7 @@ public final class Planner {
             }
             if (!unwanted.isEmpty()) {
                 warnings.add("rollout " + rollout.id() + " of " + rollout.author()
-                        + " goes on, and brings what the files do not say for "
+                        + " continues with values that differ from the files: "
                         + Diagnosis.names(unwanted.stream().map(Candidate::name).toList())
                         + "; to end it: confab rollout abort " + rollout.id());
             }

@@ -40,8 +40,7 @@ public record Safeguards(SavedPlan plan, RolloutList now) {
             Candidate.of(open)
                     .filter(this::isWritten)
                     .forEach(each -> keys.computeIfAbsent(
-                                    "rollout " + open.id() + " ends unfinished with this plan",
-                                    any -> new ArrayList<>())
+                                    "rollout " + open.id() + " would be aborted by this plan", any -> new ArrayList<>())
                             .add(each.name()));
         }
         return keys.entrySet().stream()

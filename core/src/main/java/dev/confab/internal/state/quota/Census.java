@@ -15,9 +15,9 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +33,11 @@ public final class Census {
     /** What a quota adds for each key: its removal always passes, and takes room in the history. */
     private static final long KEY_BYTES = 512;
 
-    private final SortedMap<String, Quota> quotas;
+    private final NavigableMap<String, Quota> quotas;
     private PersistentMap<long[]> stored;
     private long emptied;
 
-    private Census(SortedMap<String, Quota> quotas, PersistentMap<long[]> stored, long emptied) {
+    private Census(NavigableMap<String, Quota> quotas, PersistentMap<long[]> stored, long emptied) {
         this.quotas = quotas;
         this.stored = stored;
         this.emptied = emptied;
@@ -45,7 +45,7 @@ public final class Census {
 
     /** Goes through all namespaces; {@link State#census} keeps the result. */
     public static Census count(State state) {
-        Census census = new Census(Collections.unmodifiableSortedMap(Quotas.read(state)), PersistentMap.empty(), 0);
+        Census census = new Census(Collections.unmodifiableNavigableMap(Quotas.read(state)), PersistentMap.empty(), 0);
         state.forEachNamespace((name, namespace) -> {
             census.addNamespace(state, name, 1);
             if (Subjects.isShared(name)) {
@@ -75,7 +75,7 @@ public final class Census {
         return next;
     }
 
-    public SortedMap<String, Quota> quotas() {
+    public NavigableMap<String, Quota> quotas() {
         return quotas;
     }
 

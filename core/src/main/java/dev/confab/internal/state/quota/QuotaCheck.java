@@ -133,7 +133,7 @@ public final class QuotaCheck {
     }
 
     /** Refuses to schedule the cancellation of a tenant's schedule: that would belong to no quota once the other is gone. */
-    public static @Nullable Decision unownable(State state, Command.Schedule schedule) {
+    public static @Nullable Decision refuseScheduledCancellation(State state, Command.Schedule schedule) {
         return schedule.operations().stream()
                 .filter(each -> each.namespace().equals(SystemNamespaces.SCHEDULED))
                 .flatMap(each -> state.census().owners(Subjects.ofEntry(state, each.namespace(), each.key())).stream())

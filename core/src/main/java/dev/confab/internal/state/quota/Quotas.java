@@ -12,8 +12,8 @@ import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.access.GrantNames;
 import java.time.Instant;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,8 +52,8 @@ public final class Quotas {
     }
 
     /** Goes through all namespaces. */
-    static SortedMap<String, Quota> read(State state) {
-        SortedMap<String, Quota> all = new TreeMap<>();
+    static NavigableMap<String, Quota> read(State state) {
+        NavigableMap<String, Quota> all = new TreeMap<>();
         if (state.settings().version() >= Rules.TENANTS) {
             state.forEachNamespace((name, namespace) -> {
                 if (SystemNamespaces.isQuota(name)) {

@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /** Keeps the first page of names in their order, without sorting or copying all of them. Not thread-safe. */
-final class Lowest {
+final class NamePage {
 
     private final TreeSet<String> names = new TreeSet<>();
     private final String after;
     private final int size;
 
     /** Begins after the call's parameter {@code after}. */
-    Lowest(Call call, int size) {
+    NamePage(Call call, int size) {
         this.after = call.query().find("after").orElse("");
         this.size = size;
     }

@@ -1,0 +1,178 @@
+package dev.confab.internal.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
+import dev.confab.fixtures.FreePorts;
+import dev.confab.http.HttpApi;
+import dev.confab.internal.api.message.BrowseMessages.EntryPage;
+import dev.confab.internal.json.Json;
+import dev.confab.testing.TestSealKey;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The routes and parameters that the console relies on. Its pages are tested in {@code src/console/test}. */
+final class ConsoleRoutesTest extends SharedCluster {
+
+    @Test
+    void shouldShowNoSecretOnAnyRoute() {
+        admin.send(
+                        "PATCH namespaces/prod/masked {'values':{'a.password':'hunter2','a.url':'https://ann:hunter2@host'}}")
+                .is("200");
+        admin.send("PUT keys/prod/masked/a.password?expiresAfter=1h hunter22").is("200");
+
+        for (String example : ServedCluster.examples("prod/masked")) {
+            String[] parts = served.withId(example)
+                    .replace("masked=true&", "")
+                    .replace("'a':'7'", "'a.password':'hunter23'")
+                    .split(" ", 3);
+            parts[1] += (parts[1].contains("?") ? "&" : "?") + "masked=true";
+            assertThat(admin.send(String.join(" ", parts)).is("200").text())
+                    .as(example)
+                    .doesNotContain("hunter2");
+        }
+        assertThat(admin.send("GET history/prod/masked").text()).contains("hunter2");
+    }
+
+    @Test
+    void shouldRevealOneKeyOfOneNamespace() {
+        admin.send("PATCH namespaces/prod/one {'values':{'mail.pwd':'asked','mail.pwd2':'other'}}")
+                .is("200");
+        admin.send("PUT keys/prod/two/mail.pwd other").is("200");
+
+        assertThat(admin.send("POST searches?masked=true&reveal=mail.pwd&revealIn=prod/one {'text':'mail.pwd'}")
+                        .text())
+                .contains("asked", "prod/two")
+                .doesNotContain("other");
+    }
+
+    @Test
+    void shouldNeverShowAValueFromBeforeItsSeal() {
+        admin.send("PUT keys/prod/late/stripe plain-text").is("200");
+        admin.send("PUT keys/prod/late/stripe plain-text-2").is("200");
+        applied(served.voter.sealing("prod/late").to(TestSealKey.generate().publicKey()));
+
+        for (String path : List.of(
+                "keys/prod/late/stripe",
+                "entries/prod/late",
+                "entries/prod/late/below",
+                "history/prod/late",
+                "history")) {
+            assertThat(admin.send("GET " + path + "?masked=true&reveal=stripe").text())
+                    .as(path)
+                    .contains("sealed")
+                    .doesNotContain("plain-text");
+        }
+        assertThat(admin.send("POST texts/prod/late?masked=true {'format':'yaml'}")
+                        .json()
+                        .text("text"))
+                .doesNotContain("plain-text");
+        assertThat(admin.send("POST searches?masked=true {'text':'plain-text'}")
+                        .json()
+                        .objects("matches"))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "pool does not take db.pwd, db.url: hunter2 is wrong",
+                "pwd@2 of prod is not taken: hunter2 is wrong"
+            })
+    void shouldHideAComplaintAboutASecret(String complaint) {
+        Masks masks = new Masks(Optional.empty(), Optional.empty(), namespace -> false, false);
+
+        assertThat(masks.apply(Map.of("unwell", Map.of("orders-1", complaint))).toString())
+                .contains("pwd")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void shouldPageExactlyWhatAnApplicationSees() {
+        Random random = new Random(SEED);
+        for (int round = 0; round < 5; round++) {
+            String top = "prod/pages" + round + "/orders";
+            for (String layer : List.of("prod/pages" + round, top)) {
+                Map<String, String> values = new TreeMap<>();
+                random.ints(random.nextInt(1, 120), 0, 90).forEach(i -> {
+                    values.put(any(random, List.of("max-size", "maxSize", "code.")) + i, layer);
+                    IntStream.range(0, random.nextInt(4)).forEach(at -> values.put("list" + i + "[" + at + "]", layer));
+                });
+                admin.send("PUT namespaces/" + layer + " " + Json.line(Map.of("values", values)))
+                        .is("200");
+            }
+            Map<String, String> paged = new TreeMap<>();
+            for (Optional<String> after = Optional.of(" "); after.isPresent(); ) {
+                EntryPage page = admin.send("GET entries/" + top + "?after="
+                                + URLEncoder.encode(after.get(), StandardCharsets.UTF_8))
+                        .json()
+                        .as(EntryPage.class);
+                page.entries()
+                        .forEach(entry -> assertThat(paged.put(entry.key(), entry.layer()))
+                                .isNull());
+                after = page.next();
+            }
+            assertThat(paged)
+                    .as("seed %d", SEED)
+                    .isEqualTo(admin.send("GET layers/" + top).json().textsByName("values"));
+        }
+    }
+
+    @Test
+    void shouldWakeOnlyForWhatTheCallerMayRead() {
+        String wait = "GET activity?wait=0s&after="
+                + served.team.send("GET activity").json().text("position");
+
+        admin.send("PUT keys/prod/foreign/a 1").is("200");
+        assertThat(served.team.send(wait).json().is("changed")).isFalse();
+        admin.send("PUT keys/prod/team/a 1").is("200");
+        assertThat(served.team.send(wait).json().is("changed")).isTrue();
+        assertThat(served.team.send("GET tree?in=prod").text())
+                .contains("prod/team")
+                .doesNotContain("foreign");
+    }
+
+    @Test
+    void shouldServeTheConsoleOnlyIfAsked(@TempDir Path home) throws Exception {
+        int port = FreePorts.port();
+        HttpApi api = ServedCluster.api(home, port).console();
+
+        try (Confab node = Confab.start(ConfabOptions.builder().httpApi(api).build())) {
+            node.awaitReady(Duration.ofMinutes(1));
+            assertThat(get(port, "")
+                            .headers()
+                            .firstValue("Content-Security-Policy")
+                            .orElseThrow())
+                    .contains("script-src 'self';", "frame-ancestors 'none'")
+                    .endsWith("connect-src 'self'");
+            assertThat(get(port, "lib/preact.umd.js").statusCode()).isEqualTo(200);
+            assertThat(get(port, "../MANIFEST.MF").statusCode()).isEqualTo(404);
+            assertThat(get(served.port, "").statusCode()).isIn(401, 404);
+        }
+    }
+
+    private static HttpResponse<Void> get(int port, String file) throws Exception {
+        return HttpClient.newHttpClient()
+                .send(
+                        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/console/" + file))
+                                .build(),
+                        HttpResponse.BodyHandlers.discarding());
+    }
+}
