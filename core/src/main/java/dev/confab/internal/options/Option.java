@@ -1,6 +1,8 @@
 package dev.confab.internal.options;
 
 import dev.confab.ConfabOptions;
+import java.util.Arrays;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -52,7 +54,11 @@ public record Option(
     }
 
     static <T extends Record> Option groups(String name, Class<T> type, BiConsumer<T, ConfabOptions.Builder> setter) {
-        return of(name, "java.util.List<java.util.Map<java.lang.String,java.lang.Object>>")
+        boolean hasLists = Arrays.stream(type.getRecordComponents()).anyMatch(part -> part.getType() == List.class);
+        return of(
+                        name,
+                        "java.util.List<java.util.Map<java.lang.String,java.lang." + (hasLists ? "Object" : "String")
+                                + ">>")
                 .readBy((source, options) -> source.groups(name, type)
                         .forEach((own, group) -> source.naming(own, () -> setter.accept(group, options))));
     }

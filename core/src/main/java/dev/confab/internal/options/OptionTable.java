@@ -74,7 +74,7 @@ public final class OptionTable {
                             "Names of the certificates that may vote, the same on all nodes: a certificate's URI, else its first DNS name, else its common name. Only they are believed about what the cluster has agreed."),
             Option.groups("tokens", IssuerProperties.class, (issuer, to) -> to.tokens(issuer.toIssuer()))
                     .is(
-                            "Several identity providers, each with issuer, audience, keys and, but for one, a name. The same on all voters. Needs confab.tls.voters and com.nimbusds:nimbus-jose-jwt."),
+                            "Several identity providers, each with issuer, audience and, but for one, a name. The same on all voters. Needs confab.tls.voters and com.nimbusds:nimbus-jose-jwt."),
             Option.of("tokens.issuer", String.class)
                     .is(
                             "The claim iss of the one identity provider whose tokens the voters accept. Needs confab.tls.voters and com.nimbusds:nimbus-jose-jwt."),
