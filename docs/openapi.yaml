@@ -22,7 +22,7 @@ paths:
       responses:
         '200':
           description: OK
-          headers: &plain {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Caller'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/head:
@@ -34,7 +34,8 @@ paths:
       parameters: [{name: sync, in: query, schema: {type: boolean}, description: Catch up with the leader first; without one the answer is no-quorum.},
                    {name: history, in: query, schema: {type: boolean}, description: Wait until this node has fetched the history.}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Head'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Head'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/status:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -44,7 +45,8 @@ paths:
       summary: All nodes and their problems. Needs READ on everything.
       parameters: [{name: wait, in: query, schema: {$ref: '#/components/schemas/Duration'}, description: 'For nodes not heard yet; default 1s, at most 1m.'}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Status'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Status'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/adoption:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -55,7 +57,8 @@ paths:
       parameters: [{name: revision, in: query, required: true, schema: {type: array, items: {$ref: '#/components/schemas/Revision'}, minItems: 1, maxItems: 50}},
                    {name: wait, in: query, schema: {$ref: '#/components/schemas/Duration'}, description: 'For pending nodes; default 1s, at most 10s.'}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Adoption'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Adoption'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/sealing:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -67,7 +70,7 @@ paths:
       responses:
         '200':
           description: OK
-          headers: &tagged {ETag: {$ref: '#/components/headers/ETag'},
+          headers: {ETag: {$ref: '#/components/headers/ETag'},
             Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Sealing'}}}
         '304': {$ref: '#/components/responses/NotModified'}
@@ -86,7 +89,8 @@ paths:
       responses:
         '200':
           description: The key.
-          headers: *tagged
+          headers: {ETag: {$ref: '#/components/headers/ETag'},
+            Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}
           content: {application/json: {schema: {$ref: '#/components/schemas/Key'}}, text/plain: {schema: {type: string}}}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
@@ -125,7 +129,9 @@ paths:
                    {name: after, in: query, schema: {type: string}, description: The next of the previous page.}, {$ref: '#/components/parameters/pageBytes'},
                    {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
-        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/Namespaces'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Namespaces'}}},
+          headers: {ETag: {$ref: '#/components/headers/ETag'},
+            Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
     patch:
@@ -149,7 +155,8 @@ paths:
       responses:
         '200':
           description: The values; with format=json an object of them alone, nested at the dots of their keys.
-          headers: *tagged
+          headers: {ETag: {$ref: '#/components/headers/ETag'},
+            Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}
           content:
             application/json: {schema: {anyOf: [{$ref: '#/components/schemas/Namespace'}, {type: object, title: With format=json}]}}
             application/yaml: {schema: {type: string}}
@@ -182,7 +189,8 @@ paths:
       responses:
         '200':
           description: The values; with format=json an object of them alone, nested at the dots of their keys.
-          headers: *tagged
+          headers: {ETag: {$ref: '#/components/headers/ETag'},
+            Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}
           content:
             application/json: {schema: {anyOf: [{$ref: '#/components/schemas/LayeredValues'}, {type: object, title: With format=json}]}}
             application/yaml: {schema: {type: string}}
@@ -198,7 +206,9 @@ paths:
       summary: For each key of the layers, which layers have it and which one counts.
       parameters: [{$ref: '#/components/parameters/without'}, {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
-        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/Origins'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Origins'}}},
+          headers: {ETag: {$ref: '#/components/headers/ETag'},
+            Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /v1/changes/{namespace}:
@@ -216,7 +226,8 @@ paths:
                    {name: prefix, in: query, schema: {type: string}, description: Only keys that begin with this.}, {$ref: '#/components/parameters/pageBytes'},
                    {$ref: '#/components/parameters/wait'}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Changes'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Changes'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/history:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -228,7 +239,9 @@ paths:
                    {$ref: '#/components/parameters/IfMatch'},
                    {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
-        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/Audit'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Audit'}}},
+          headers: {ETag: {$ref: '#/components/headers/ETag'},
+            Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /v1/history/{namespace}:
@@ -243,7 +256,9 @@ paths:
                    {$ref: '#/components/parameters/IfMatch'},
                    {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
-        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/History'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/History'}}},
+          headers: {ETag: {$ref: '#/components/headers/ETag'},
+            Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /v1/differences/{namespace}:
@@ -258,7 +273,9 @@ paths:
                    {name: with, in: query, schema: {type: string}, description: Another namespace.},
                    {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
-        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/Difference'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Difference'}}},
+          headers: {ETag: {$ref: '#/components/headers/ETag'},
+            Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /v1/rollbacks/{namespace}:
@@ -281,7 +298,9 @@ paths:
       summary: The names that revisions of a namespace were given.
       parameters: [{$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
-        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/Labels'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Labels'}}},
+          headers: {ETag: {$ref: '#/components/headers/ETag'},
+            Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
     put:
@@ -305,7 +324,9 @@ paths:
       summary: The rules of a namespace, and the values that break them.
       parameters: [{$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
-        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/Schema'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Schema'}}},
+          headers: {ETag: {$ref: '#/components/headers/ETag'},
+            Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
     put:
@@ -330,7 +351,9 @@ paths:
       summary: The temporary values and scheduled changes all of whose namespaces the caller may read.
       parameters: [{$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
-        '200': {description: OK, headers: *tagged, content: {application/json: {schema: {$ref: '#/components/schemas/PendingList'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/PendingList'}}},
+          headers: {ETag: {$ref: '#/components/headers/ETag'},
+            Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
   /v1/pending/{pending}:
@@ -351,7 +374,8 @@ paths:
       parameters: [{name: open, in: query, schema: {type: boolean}, description: Only running and paused ones.},
                    {name: digests, in: query, schema: {type: boolean}, description: Adds what aborted ones tried.}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Rollouts'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Rollouts'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
     post:
       operationId: startRollout
@@ -361,7 +385,8 @@ paths:
                    {$ref: '#/components/parameters/IfMatch'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RolloutStart'}}}}
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/RolloutStarted'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/RolloutStarted'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/rollouts/{id}:
     parameters: [{$ref: '#/components/parameters/id'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -371,7 +396,8 @@ paths:
       summary: One rollout; a wait lasts until it has ended. Needs READ on all its namespaces.
       parameters: [{$ref: '#/components/parameters/wait'}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Rollout'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Rollout'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/rollouts/{id}/evidence:
     parameters: [{$ref: '#/components/parameters/id'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -380,7 +406,8 @@ paths:
       operationId: getEvidence
       summary: Asks the nodes that have the candidates how they are.
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Evidence'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Evidence'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/rollouts/{id}/actions/{action}:
     parameters: [{$ref: '#/components/parameters/id'}, {$ref: '#/components/parameters/action'}, {$ref: '#/components/parameters/atLeast'},
@@ -402,7 +429,8 @@ paths:
                    {$ref: '#/components/parameters/as'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/SealKey'}}}}
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/SealOutcome'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/SealOutcome'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/reseals/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
@@ -414,7 +442,8 @@ paths:
       parameters: [{$ref: '#/components/parameters/because'},
                    {$ref: '#/components/parameters/as'}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Resealed'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Resealed'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/access:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -423,7 +452,8 @@ paths:
       operationId: getAccess
       summary: The mode, the caller's grants, and those of the namespaces that it administers.
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Access'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Access'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
     put:
       operationId: setAccessMode
@@ -432,7 +462,8 @@ paths:
                    {$ref: '#/components/parameters/because'},
                    {$ref: '#/components/parameters/as'}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/grants:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -443,7 +474,8 @@ paths:
       parameters: [{name: principal, in: query, required: true, schema: {type: string}},
                    {name: namespace, in: query, required: true, schema: {type: string}}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Permission'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Permission'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
     put:
       operationId: grant
@@ -455,7 +487,8 @@ paths:
                    {$ref: '#/components/parameters/because'},
                    {$ref: '#/components/parameters/as'}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       operationId: revoke
@@ -465,7 +498,8 @@ paths:
                    {$ref: '#/components/parameters/because'},
                    {$ref: '#/components/parameters/as'}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Revocation'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Revocation'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/denials:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -474,7 +508,8 @@ paths:
       operationId: listDenials
       summary: What was denied in the namespaces that the caller administers.
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Denials'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Denials'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/searches:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -487,7 +522,8 @@ paths:
                    {$ref: '#/components/parameters/pageBytes'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Search'}}}}
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Matches'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Matches'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/plans:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -497,7 +533,8 @@ paths:
       summary: What would make the cluster equal to some files, with what stands against it. Writes nothing.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/PlanFiles'}}}}
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Plan'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Plan'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/grants/advice:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -508,7 +545,8 @@ paths:
       parameters: [{name: principal, in: query, required: true, schema: {type: string}},
                    {name: namespace, in: query, required: true, schema: {type: string}}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/GrantAdvice'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/GrantAdvice'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/quotas:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -517,7 +555,8 @@ paths:
       operationId: listQuotas
       summary: The quotas on the caller's namespaces, with their use.
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Quotas'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Quotas'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/quotas/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -530,7 +569,8 @@ paths:
                    {$ref: '#/components/parameters/as'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/QuotaChange'}}}}
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       operationId: removeQuota
@@ -539,7 +579,8 @@ paths:
                    {$ref: '#/components/parameters/because'},
                    {$ref: '#/components/parameters/as'}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/limits:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -548,7 +589,8 @@ paths:
       operationId: listLimits
       summary: The cluster's limits; their use needs READ on everything.
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Limits'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Limits'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
     put:
       operationId: setLimit
@@ -558,7 +600,8 @@ paths:
                    {$ref: '#/components/parameters/because'},
                    {$ref: '#/components/parameters/as'}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/rights:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -569,7 +612,8 @@ paths:
       parameters: [{name: namespace, in: query, required: true, schema: {$ref: '#/components/schemas/Texts'}},
                    {name: right, in: query, required: true, schema: {$ref: '#/components/schemas/Right'}}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/MissingRight'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/MissingRight'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/tree:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -580,7 +624,8 @@ paths:
       parameters: [{name: in, in: query, schema: {type: string}},
                    {name: after, in: query, schema: {type: string}}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Tree'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Tree'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/comparisons:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -592,7 +637,8 @@ paths:
                    {name: to, in: query, required: true, schema: {type: string}},
                    {name: start, in: query, schema: {type: string}}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Comparisons'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Comparisons'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/entries/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -604,7 +650,8 @@ paths:
                    {name: filter, in: query, schema: {type: string}},
                    {name: after, in: query, schema: {type: string}}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Entries'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Entries'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/usage/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -616,7 +663,8 @@ paths:
                    {name: filter, in: query, schema: {type: string}},
                    {name: after, in: query, schema: {type: string}}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Usage'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Usage'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/texts/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -627,7 +675,8 @@ paths:
       parameters: [{$ref: '#/components/parameters/namespaceName'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Render'}}}}
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Text'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Text'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/text-changes:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -637,7 +686,8 @@ paths:
       summary: The values in which two texts differ; refuses a changed mask. Writes nothing.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/TwoTexts'}}}}
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/TextChanges'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/TextChanges'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/activity:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -648,7 +698,8 @@ paths:
       parameters: [{name: after, in: query, schema: {$ref: '#/components/schemas/Position'}},
                    {$ref: '#/components/parameters/wait'}]
       responses:
-        '200': {description: OK, headers: *plain, content: {application/json: {schema: {$ref: '#/components/schemas/Activity'}}}}
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Activity'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
 
 components:
@@ -707,10 +758,11 @@ components:
       description: Unless it is ready, the node may be missing changes.
 
   responses:
-    NotModified: {description: 'The client has this, or something newer.', headers: *tagged}
+    NotModified: {description: 'The client has this, or something newer.', headers: {ETag: {$ref: '#/components/headers/ETag'},
+            Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
     Written:
       description: The write was decided, or tried.
-      headers: *plain
+      headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}
       content: {application/json: {schema: {oneOf: [{$ref: '#/components/schemas/Written'}, {$ref: '#/components/schemas/Tried'}], unevaluatedProperties: false}}}
     Problem:
       description: The request failed. Nothing was written, unless the type is outcome-unknown or internal.
@@ -1061,6 +1113,7 @@ components:
       digests: {$ref: '#/components/schemas/Texts'}}}
     GrantAdvice: {type: object, additionalProperties: false, properties: {
       mismatch: {type: string},
+      tenantsBelow: {$ref: '#/components/schemas/Texts', description: The prefixes with a quota that a grant there also covers.},
       lastAdministrator: {type: string}}}
     ExactRead: {type: object, additionalProperties: false, required: [principal, namespace], properties: {
       principal: {type: string},

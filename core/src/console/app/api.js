@@ -107,7 +107,9 @@ export async function follow(after, signal) {
     while (!signal.aborted) {
         try {
             if (!document.hidden) {
-                const activity = await send('Activity', 'activity', { query: { after, wait: hasMissed ? '0s' : '20s' } });
+                const activity = await send('Activity', 'activity', {
+                    query: { after, wait: hasMissed || connection.value !== 'ready' ? '0s' : '20s' },
+                });
                 after = activity.position;
                 if (activity.changed || hasMissed) {
                     hasMissed = false;

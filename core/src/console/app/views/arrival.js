@@ -41,7 +41,7 @@ export function Arrival({ at: { revision, ns, also } }) {
         namespaces.map((name) =>
             row(
                 link(`Back to ${name}`, 'browse', { ns: name }),
-                link('Roll it back to before this', 'rollback', { ns: name, to: Number(revision) - 1 }),
+                link('Roll back this and later changes', 'rollback', { ns: name, to: Number(revision) - 1 }),
             ),
         ),
     );

@@ -53,6 +53,8 @@ function Entries({ at, hasChildren }) {
     /** @param {Api['Entry']} entry */
     function cells(entry) {
         const { key, layer } = entry;
+        // Overriding one item would hide the others, and removing one would leave a gap.
+        const isInList = /\[\d+]/.test(key);
         const readers = usage?.keys.find((each) => each.key === key && each.layer === layer)?.applications.join(', ');
         /** @param {string} text @param {() => void} action */
         const change = (text, action) => button(text, action, { ...needsWrite, class: 'small', 'aria-label': `${text} ${key}` });
@@ -71,10 +73,10 @@ function Entries({ at, hasChildren }) {
             authorship(entry.changed),
             readers ?? muted(usage && usage.silent === 0 ? 'none seen' : 'unknown'),
             row(
-                layer !== ns && /\[\d+]/.test(key)
-                    ? muted('A list is overridden whole: edit as YAML.')
-                    : change(layer === ns ? 'Edit' : 'Override', () => edit({ entry, base })),
-                layer === ns && change('Remove', () => addToDraft([{ namespace: ns, key, value: null, base }])),
+                (layer === ns || !isInList) && change(layer === ns ? 'Edit' : 'Override', () => edit({ entry, base })),
+                isInList
+                    ? muted('In a list: edit as YAML')
+                    : layer === ns && change('Remove', () => addToDraft([{ namespace: ns, key, value: null, base }])),
             ),
         ];
     }

@@ -4,7 +4,7 @@ import { Problem, send, useApi } from '../api.js';
 import { draft, draftOf, setDraft } from '../draft.js';
 import { save } from '../save.js';
 import { Form, all, button, field, go, link, loaded, note, row, submit } from '../ui.js';
-import { differences, verdict } from '../values.js';
+import { differences, value, verdict } from '../values.js';
 
 const MODES = { now: 'Now', temporary: 'For a time', scheduled: 'At a time', rollout: 'As a rollout' };
 
@@ -64,7 +64,7 @@ function Unsaved({ list }) {
         progress
             ? note('warn', progress)
             : isOutdated
-              ? conflict(refusal?.namespace ?? list[0].namespace)
+              ? conflict(refusal?.namespace ?? list[0].namespace, Problem.is(tried.error, 'other-epoch'))
               : loaded(tried, (data) => [differences(data.differences, tried.reveal), (!isRollout || !data.accepted) && verdict(data)]),
         h(
             Form,
@@ -81,6 +81,14 @@ function Unsaved({ list }) {
                 ]),
             timing.mode === 'scheduled' &&
                 note('info', 'Above is what it would do now. Nothing ends before it is due, and it is checked again then.'),
+            timing.mode === 'temporary' &&
+                tried.data?.endedTemporaryValues?.map(({ namespace, key, restores }) =>
+                    note(
+                        'info',
+                        `Afterwards ${key} goes back to `,
+                        value(key, restores, () => tried.reveal(key, namespace)),
+                    ),
+                ),
             removesForGood && note('bad', 'A removal cannot be temporary. Take it out of the draft, or save now.'),
             field('Reason', { name: 'reason', required: true }),
             row(
@@ -91,15 +99,16 @@ function Unsaved({ list }) {
     );
 }
 
-/** @param {string} ns */
-function conflict(ns) {
+/** @param {string} ns @param {boolean} isRestored */
+function conflict(ns, isRestored) {
     const rebase = async () => {
         const { position } = await send('Head', 'head');
         setDraft(draft.value.map((change) => ({ ...change, base: position })));
     };
     return note(
         'warn',
-        `${ns} was changed after you began. Nothing is overwritten, and your draft is kept.`,
+        isRestored ? 'The cluster was restored or continued from a backup' : `${ns} was changed`,
+        ' after you began. Nothing is overwritten, and your draft is kept.',
         h(Form, { onSubmit: rebase }, row(submit('Compare my draft with the new values'), link('See what changed', 'history', { ns }))),
     );
 }

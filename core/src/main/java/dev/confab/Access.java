@@ -20,7 +20,6 @@ import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.write.Requester;
 import dev.confab.model.Outcome;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -102,8 +101,8 @@ public final class Access {
     public List<QuotaUse> quotas() {
         State state = node.replica().state();
         return state.census().quotas().entrySet().stream()
-                .map(each ->
-                        new QuotaUse(each.getKey(), each.getValue(), Census.use(state, each.getKey(), Instant.now())))
+                .map(each -> new QuotaUse(
+                        each.getKey(), each.getValue(), Census.use(state, each.getKey(), permissions.now())))
                 .toList();
     }
 

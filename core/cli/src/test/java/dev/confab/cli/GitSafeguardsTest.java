@@ -115,6 +115,11 @@ final class GitSafeguardsTest {
         assertThat(git.run("apply ~/early.json").err()).contains(id + " has ended after the plan");
         assertThat(git.merge("again", "").err()).contains(id + " was aborted", "again:k", "--force");
         assertThat(node.map("again").get("k")).contains("1");
+        git.run("plan ~/config --out ~/late.json --in again");
+        assertThat(git.home().resolve("late.json"))
+                .as("0.3.0 refuses it")
+                .content()
+                .startsWith("{\"confabPlan\":2");
         assertThat(git.merge("again", "--force").exitCode()).isZero();
         git.write("again.yml", "k: 1").merge("again", "");
         assertThat(git.write("again.yml", "k: 0").merge("again", "").exitCode())

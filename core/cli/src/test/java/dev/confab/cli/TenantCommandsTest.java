@@ -74,7 +74,11 @@ final class TenantCommandsTest {
             assertThat(done("acme", command).out()).contains("acme").doesNotContain("globex");
         }
         assertThat(done("acme", "history -n 1000").out()).doesNotContain("globex", "quota-use");
-        assertThat(run("acme", "quota set prod/acme bytes=1GB").err()).contains("needs ADMIN on prod");
+        assertThat(run("acme", "quota set prod/acme bytes=1GB").err())
+                .contains("needs ADMIN on prod")
+                .doesNotContain("access grant");
+        assertThat(done("root", "access grant user:auditor prod READ").err())
+                .contains("covers the tenants prod/acme, prod/globex");
     }
 
     @Test

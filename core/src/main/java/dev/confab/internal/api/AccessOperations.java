@@ -49,7 +49,10 @@ final class AccessOperations {
         Permissions permissions = call.node().permissions();
         return new GrantAdvice(
                 permissions.mismatch(principal, call.timeout()).join(),
-                permissions.lastAdministrator(principal, namespace));
+                permissions.lastAdministrator(principal, namespace),
+                call.state().census().quotas().keySet().stream()
+                        .filter(prefix -> prefix.startsWith(namespace + "/"))
+                        .toList());
     }
 
     private static String inspected(Call call) {

@@ -6,7 +6,7 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.internal.api.message.NodeMessages.NodeView;
 import dev.confab.internal.api.message.NodeMessages.RejectionView;
 import dev.confab.internal.api.message.NodeMessages.RestartView;
-import dev.confab.internal.node.Diagnosis;
+import dev.confab.internal.text.NameList;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.runtime.ClusterReport;
 import dev.confab.runtime.ClusterReport.Voter;
@@ -83,7 +83,7 @@ record NodeViews(Status own, ClusterReport cluster, PendingRestarts restarts) {
         }
         return nodes.entrySet().stream()
                 .filter(note -> !note.getValue().isEmpty())
-                .map(note -> Diagnosis.names(note.getValue()) + ": " + note.getKey())
+                .map(note -> NameList.of(note.getValue()) + ": " + note.getKey())
                 .toList();
     }
 }

@@ -28,6 +28,8 @@ final class TextOperations {
 
     private static final Pattern MASK = Pattern.compile("<(hidden|sealed)(-\\d+)?>");
 
+    private static final Pattern SEPARATOR = Pattern.compile("\\n[#!]?---");
+
     private TextOperations() {}
 
     /** Each mask has its own number, so that one which an edit moves within a list counts as changed. */
@@ -78,7 +80,11 @@ final class TextOperations {
         try {
             return format(format).parse("the text", text, Set.of(), limits);
         } catch (ConfigFormatException e) {
-            throw new IllegalArgumentException((e.line() > 0 ? "line " + e.line() + ": " : "") + e.reason(), e);
+            String advice = SEPARATOR.matcher(text).find()
+                    ? ". A namespace is one document: leave out those after a line ---, or use confab import --profile"
+                    : "";
+            throw new IllegalArgumentException(
+                    (e.line() > 0 ? "line " + e.line() + ": " : "") + e.reason() + advice, e);
         }
     }
 

@@ -1,13 +1,13 @@
 package dev.confab.internal.node;
 
 import dev.confab.internal.health.NodeHealth;
+import dev.confab.internal.text.NameList;
 import dev.confab.runtime.ClusterReport;
 import dev.confab.runtime.ClusterReport.Voter;
 import dev.confab.runtime.Connection;
 import dev.confab.runtime.NodeReport;
 import dev.confab.settings.Rejection;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,15 +15,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Decides what is wrong with a cluster, for the status page and the status operation. Each adds the facts that it has. Confined to one thread. */
 public final class Diagnosis {
 
     public static final String RECOVER =
             "if a majority of the voters is gone for good, as deleted pods are, keep the other nodes running and run confab recover";
-
-    private static final int NAMES_MAX = 5;
 
     private final boolean hasPods;
     private final List<Finding> findings = new ArrayList<>();
@@ -49,7 +46,7 @@ public final class Diagnosis {
     public record Finding(Code code, List<String> nodes, String what, String advice) {
 
         public String line() {
-            return (nodes.isEmpty() ? "" : names(nodes) + ": ") + what + (advice.isEmpty() ? "" : ": " + advice);
+            return (nodes.isEmpty() ? "" : NameList.of(nodes) + ": ") + what + (advice.isEmpty() ? "" : ": " + advice);
         }
     }
 
@@ -156,12 +153,6 @@ public final class Diagnosis {
 
     public void addLocalProblem(String text) {
         add(Code.NODE_PROBLEM, text, "");
-    }
-
-    /** The first few, and how many more there are. */
-    public static String names(Collection<String> nodes) {
-        String more = nodes.size() > NAMES_MAX ? " and " + (nodes.size() - NAMES_MAX) + " more" : "";
-        return nodes.stream().limit(NAMES_MAX).collect(Collectors.joining(", ", "", more));
     }
 
     private Diagnosis add(Code code, String what, String advice) {

@@ -140,7 +140,7 @@ public final class OptionTable {
                     .is("Whether the HTTP API's port also serves the console, at /console/."),
             Option.of("http-api.login.issuer", String.class)
                     .is(
-                            "The OpenID provider with which people log in to the console; one of confab.tokens. Without it they paste a token."),
+                            "The OpenID provider with which people log in to the console; confab.tokens must accept its tokens. Without it they paste a token."),
             Option.of("http-api.login.client-id", String.class).is("The console's public client at that provider."),
             Option.of("http-api.login.scope=openid", String.class)
                     .is("The scope with which the provider issues access tokens for Confab."),

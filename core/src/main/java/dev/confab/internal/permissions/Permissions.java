@@ -23,6 +23,7 @@ import dev.confab.internal.write.BearerToken;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.RulesUpgradeRequiredException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -246,5 +247,10 @@ public final class Permissions {
     /** Fails what is still awaited. Idempotent. */
     public void close() {
         pending.close();
+    }
+
+    /** This node's time, by which it shows the bytes written today. */
+    public Instant now() {
+        return context.clock().instant();
     }
 }

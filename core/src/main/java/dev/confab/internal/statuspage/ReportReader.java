@@ -16,6 +16,7 @@ import dev.confab.internal.statuspage.StatusReport.Sealed;
 import dev.confab.internal.statuspage.StatusReport.SealedPrefix;
 import dev.confab.internal.statuspage.StatusReport.Self;
 import dev.confab.internal.statuspage.StatusReport.Voter;
+import dev.confab.internal.text.NameList;
 import dev.confab.internal.text.Passwords;
 import dev.confab.model.Pending;
 import dev.confab.runtime.ClusterReport;
@@ -118,7 +119,7 @@ final class ReportReader {
     private static Problem problem(Diagnosis.Finding found) {
         if (!found.nodes().isEmpty()) {
             return new Problem(
-                    "On " + Diagnosis.names(found.nodes()) + ": " + Passwords.masked(found.what()), "", found.code());
+                    "On " + NameList.of(found.nodes()) + ": " + Passwords.masked(found.what()), "", found.code());
         }
         String what = switch (found.code()) {
             case NODE_PROBLEM -> found.what();

@@ -175,4 +175,12 @@ final class ConsoleRoutesTest extends SharedCluster {
                                 .build(),
                         HttpResponse.BodyHandlers.discarding());
     }
+
+    @Test
+    void shouldSayWhatToDoWithSeveralDocuments() {
+        assertThat(admin.send("POST text-changes {'format':'yaml','before':'','after':'a: 1\\n---\\na: 2'}")
+                        .is("400 bad-request")
+                        .text())
+                .contains("confab import --profile");
+    }
 }

@@ -13,6 +13,7 @@ import dev.confab.testing.TestIssuer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -109,5 +110,11 @@ final class HttpSemanticsTest extends SharedCluster {
             socket.getOutputStream().write(request.replace("~", "\r\n").getBytes(ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
         }
+    }
+
+    /** OpenAPI Generator 7.17 refuses the file if it has them. */
+    @Test
+    void shouldDescribeItselfWithoutAliases() {
+        assertThat(Path.of("../docs/openapi.yaml")).content().doesNotContainPattern(": \\*\\w");
     }
 }

@@ -10,6 +10,7 @@ import dev.confab.internal.api.message.AccessMessages.GrantAdvice;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.NameList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -59,6 +60,11 @@ final class AccessGrantCommand extends PermissionCommand {
         List<Grant> covering = cluster.permission(principal, namespace).grants();
         GrantAdvice advice = cluster.advice(principal, namespace);
         advice.mismatch().ifPresent(program()::warn);
+        if (!isExact && !advice.tenantsBelow().isEmpty()) {
+            program()
+                    .warn("this grant covers the tenants " + NameList.of(advice.tenantsBelow())
+                            + "; revoke it unless it is meant for all of them");
+        }
         advice.lastAdministrator()
                 .filter(last -> right != Right.ADMIN && !isExact)
                 .ifPresent(program()::warn);

@@ -1,11 +1,14 @@
 package dev.confab.cli.access;
 
+import dev.confab.access.Grant;
 import dev.confab.cli.ConfabCommand;
+import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.cli.Table;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.write.WriteOptions;
+import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.AccessMessages.QuotaBody;
 import dev.confab.internal.api.message.AccessMessages.QuotaList;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
@@ -49,6 +52,18 @@ public final class QuotaCommand extends PermissionCommand {
         return list;
     }
 
+    /** A denial does not advise the missing grant, which would open all other tenants. */
+    private static Report change(ClusterClient cluster, ApiRequest request) {
+        try {
+            return Report.of(cluster.send(request, WriteView.class));
+        } catch (Problem e) {
+            Grant missing = e.missingGrant().orElseThrow(() -> e);
+            throw new RefusedException(
+                    "changing this quota needs " + GrantTexts.right(missing.right(), missing.namespace())
+                            + ", which covers all tenants there; ask such an administrator to run this command");
+        }
+    }
+
     static ApiRequest set(String prefix, Map<String, Long> max) {
         return ApiRequest.inNamespace("PATCH", "quotas", prefix).withBody(new QuotaBody(max));
     }
@@ -75,7 +90,7 @@ public final class QuotaCommand extends PermissionCommand {
         protected Report run(ClusterClient cluster) {
             Map<String, Long> max = new LinkedHashMap<>();
             bounds.forEach((name, text) -> max.put(name, ByteSize.parse(text).bytes()));
-            Report report = Report.of(cluster.send(writeOptions.addTo(set(prefix, max)), WriteView.class));
+            Report report = change(cluster, writeOptions.addTo(set(prefix, max)));
             return report.with(
                     "", Json.object("warnings", list(cluster, program()).warnings()));
         }
@@ -92,8 +107,7 @@ public final class QuotaCommand extends PermissionCommand {
 
         @Override
         protected Report run(ClusterClient cluster) {
-            return Report.of(cluster.send(
-                    writeOptions.addTo(ApiRequest.inNamespace("DELETE", "quotas", prefix)), WriteView.class));
+            return change(cluster, writeOptions.addTo(ApiRequest.inNamespace("DELETE", "quotas", prefix)));
         }
     }
 }

@@ -117,7 +117,7 @@ public final class PlanCommand extends ClusterCommand {
                 DryRunView dryRun = cluster.dryRun(PlanFile.patch(view.plan()));
                 warn(cluster, view);
                 if (out != null && dryRun.refusal().isEmpty()) {
-                    PlanFile.write(view.plan(), out);
+                    PlanFile.write(view, out);
                 }
                 return report(view, dryRun);
             } catch (Problem e) {

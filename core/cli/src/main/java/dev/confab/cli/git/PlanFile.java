@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.format.ConfigFile;
+import dev.confab.internal.api.message.PlanMessages.PlanView;
 import dev.confab.internal.api.message.PlanMessages.SavedPlan;
 import dev.confab.internal.api.message.WriteMessages.PatchBody;
 import dev.confab.internal.json.Json;
@@ -25,8 +26,8 @@ final class PlanFile {
 
     private static final int FORMAT = 1;
 
-    /** For a plan that aborts rollouts, which 0.3.0 would apply without doing so. */
-    private static final int FORMAT_WITH_ABORTS = 2;
+    /** For a plan that aborts rollouts or has aborted values, both of which 0.3.0 would ignore. */
+    private static final int FORMAT_WITH_SAFEGUARDS = 2;
 
     private static final int BYTES_MAX = 256 << 20;
 
@@ -38,9 +39,9 @@ final class PlanFile {
             JsonObject json = JsonObject.parse(UTF_8.newDecoder()
                     .decode(ByteBuffer.wrap(in.readNBytes(BYTES_MAX)))
                     .toString());
-            if (json.number("confabPlan") != FORMAT && json.number("confabPlan") != FORMAT_WITH_ABORTS) {
+            if (json.number("confabPlan") != FORMAT && json.number("confabPlan") != FORMAT_WITH_SAFEGUARDS) {
                 throw new IllegalArgumentException("it is of format " + json.number("confabPlan")
-                        + ", and this release reads up to " + FORMAT_WITH_ABORTS);
+                        + ", and this release reads up to " + FORMAT_WITH_SAFEGUARDS);
             }
 
             SavedPlan plan = json.as(SavedPlan.class);
@@ -52,8 +53,11 @@ final class PlanFile {
         }
     }
 
-    static void write(SavedPlan plan, Path file) {
-        Members json = Json.object("confabPlan", plan.aborts().isEmpty() ? FORMAT : FORMAT_WITH_ABORTS)
+    static void write(PlanView view, Path file) {
+        SavedPlan plan = view.plan();
+        Members json = Json.object(
+                        "confabPlan",
+                        plan.aborts().isEmpty() && view.abortedValues().isEmpty() ? FORMAT : FORMAT_WITH_SAFEGUARDS)
                 .withAll(Json.copyOf(plan));
         ConfigFile.replace(file, Json.line(json).getBytes(UTF_8));
     }

@@ -84,7 +84,7 @@ public interface AccessMessages {
     record ResealedValue(String namespace, String key, Optional<String> keyId, Optional<String> note) {}
 
     /** Why a grant for a principal may never match, and what its revocation would leave. */
-    record GrantAdvice(Optional<String> mismatch, Optional<String> lastAdministrator) {}
+    record GrantAdvice(Optional<String> mismatch, Optional<String> lastAdministrator, List<String> tenantsBelow) {}
 
     record QuotaList(List<QuotaView> quotas, List<String> warnings) {}
 

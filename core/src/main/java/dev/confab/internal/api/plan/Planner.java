@@ -11,7 +11,7 @@ import dev.confab.internal.api.message.ValueMessages.Contents;
 import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
 import dev.confab.internal.directory.SchemaFile;
-import dev.confab.internal.node.Diagnosis;
+import dev.confab.internal.text.NameList;
 import dev.confab.schema.Rule;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,7 +160,7 @@ public final class Planner {
             if (!unwanted.isEmpty()) {
                 warnings.add("rollout " + rollout.id() + " of " + rollout.author()
                         + " continues with values that differ from the files: "
-                        + Diagnosis.names(unwanted.stream().map(Candidate::name).toList())
+                        + NameList.of(unwanted.stream().map(Candidate::name).toList())
                         + "; to end it: confab rollout abort " + rollout.id());
             }
         }

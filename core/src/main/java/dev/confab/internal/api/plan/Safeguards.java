@@ -6,8 +6,8 @@ import dev.confab.internal.api.message.RolloutMessages.RolloutList;
 import dev.confab.internal.api.message.RolloutMessages.RolloutView;
 import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
-import dev.confab.internal.node.Diagnosis;
 import dev.confab.internal.state.rollout.RolloutNotes;
+import dev.confab.internal.text.NameList;
 import dev.confab.rollout.RolloutPhase;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,7 +44,7 @@ public record Safeguards(SavedPlan plan, RolloutList now) {
                             .add(each.name()));
         }
         return keys.entrySet().stream()
-                .map(entry -> entry.getKey() + ", but the plan has its values for " + Diagnosis.names(entry.getValue()))
+                .map(entry -> entry.getKey() + ", but the plan has its values for " + NameList.of(entry.getValue()))
                 .toList();
     }
 

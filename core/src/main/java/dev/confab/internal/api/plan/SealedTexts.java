@@ -1,7 +1,7 @@
 package dev.confab.internal.api.plan;
 
-import dev.confab.internal.node.Diagnosis;
 import dev.confab.internal.state.seal.Prefixes;
+import dev.confab.internal.text.NameList;
 import dev.confab.sealing.PublicSealKey;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ public final class SealedTexts {
         }
         return plain.isEmpty()
                 ? Optional.empty()
-                : Optional.of(namespace + " is sealed, but its file has plaintext for " + Diagnosis.names(plain)
+                : Optional.of(namespace + " is sealed, but its file has plaintext for " + NameList.of(plain)
                         + "; encrypt it with: confab seal " + namespace
                         + " --values FILE. If it was pushed, change the secret");
     }

@@ -1,0 +1,18 @@
+package dev.confab.internal.text;
+
+import java.util.Collection;
+import java.util.stream.Collectors;
+
+/** Lists names in a message, which stays short however many there are. */
+public final class NameList {
+
+    private static final int NAMES_MAX = 5;
+
+    private NameList() {}
+
+    /** Returns the first few, and the number of the others. */
+    public static String of(Collection<String> names) {
+        String more = names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "";
+        return names.stream().limit(NAMES_MAX).collect(Collectors.joining(", ", "", more));
+    }
+}
