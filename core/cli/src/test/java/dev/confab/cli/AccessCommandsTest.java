@@ -43,7 +43,7 @@ final class AccessCommandsTest {
     /** The commands that send no write: all others must be in {@link #shouldCarryTheTokenInEveryCommandThatWrites}. */
     private static final String READING =
             "get,explain,find,export,plan,history,diff,rollout,rollout show,schema,pending,"
-                    + "watch,status,backup,restore,recover,node,access,access explain,access denials,access whoami,seal,sealing,sealing id";
+                    + "watch,status,backup,restore,recover,node,access,access explain,access denials,access whoami,seal,sealing,sealing id,tenant,quota,limits";
 
     @TempDir
     static Path home;
@@ -115,6 +115,8 @@ final class AccessCommandsTest {
         Files.writeString(Files.createDirectories(home.resolve("config")).resolve("all.properties"), "a=2");
         run(admin(), "plan ~/config --out ~/plan.json");
         writing.put("apply", "~/plan.json");
+        writing.putAll(Map.of("tenant add", "all/acme --admin user:a --yes", "limits set", "namespaces 20000"));
+        writing.putAll(Map.of("quota set", "all/acme", "quota remove", "all/acme"));
 
         // then
         Console console = Console.ofProcess();
@@ -129,7 +131,10 @@ final class AccessCommandsTest {
             Ended ended = run(nobody, command + " " + arguments);
             assertThat(ended.err())
                     .as(command)
-                    .containsPattern("with: confab access grant user:nobody (all\\S* (WRITE|SCHEMA)|\\S+ ADMIN)\n");
+                    .containsPattern(
+                            command.startsWith("quota")
+                                    ? "needs ADMIN on all"
+                                    : "with: confab access grant user:nobody (all\\S* (WRITE|SCHEMA)|\\S+ ADMIN)\n");
             assertThat(ended.exitCode()).as(command).isOne();
         });
     }

@@ -59,7 +59,7 @@ final class LostQuorumTest {
                             .contains(
                                     "Voter orders-2 does not answer",
                                     "Voter orders-3 does not answer",
-                                    "Nobody leads, so nothing can be changed"));
+                                    "Nobody leads, so nothing can be written"));
             assertThat(page.get("/live")).startsWith("HTTP/1.1 200");
             assertThat(page.get("/ready")).startsWith("HTTP/1.1 200");
         }
