@@ -349,7 +349,8 @@ paths:
     get:
       operationId: listPending
       summary: The temporary values and scheduled changes all of whose namespaces the caller may read.
-      parameters: [{$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      parameters: [{name: after, in: query, schema: {type: string}, description: The next of the previous page. Pages are cut by id.}, {$ref: '#/components/parameters/pageBytes'},
+                   {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/PendingList'}}},
           headers: {ETag: {$ref: '#/components/headers/ETag'},
@@ -371,8 +372,9 @@ paths:
     get:
       operationId: listRollouts
       summary: The open and the last ended rollouts that have a namespace which the caller may read.
-      parameters: [{name: open, in: query, schema: {type: boolean}, description: Only running and paused ones.},
-                   {name: digests, in: query, schema: {type: boolean}, description: Adds what aborted ones tried.}]
+      parameters: [{name: after, in: query, schema: {type: string}, description: The next of the previous page. Pages are cut by id.}, {$ref: '#/components/parameters/pageBytes'},
+                   {name: open, in: query, schema: {type: boolean}, description: Only running and paused ones.},
+                   {name: digests, in: query, schema: {type: boolean}, description: Adds to the last page what aborted ones tried.}]
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Rollouts'}}},
           headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
@@ -729,7 +731,7 @@ components:
     without: {name: without, in: query, schema: {$ref: '#/components/schemas/Texts'}, description: Lower layers to leave out.}
     last: {name: last, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 20}, description: How many commits at most.}
     upTo: {name: upTo, in: query, schema: {$ref: '#/components/schemas/Revision'}, description: 'The newest revision, such as the next of the previous page.'}
-    pageBytes: {name: pageBytes, in: query, schema: {type: integer, minimum: 0}, description: 'Ends the page after about so many bytes, but never within a namespace or commit.'}
+    pageBytes: {name: pageBytes, in: query, schema: {type: integer, minimum: 0}, description: 'Ends the page after about so many bytes, but never within an item.'}
     masked: {name: masked, in: query, schema: {type: boolean}, description: 'Answers with <hidden> for what looks like a secret and <sealed> for ciphertext, and searches in neither.'}
     reveal: {name: reveal, in: query, schema: {type: string}, description: A key that masked does not hide.}
     revealIn: {name: revealIn, in: query, schema: {type: string}, description: 'The namespace of that key, if the answer has several.'}
@@ -966,6 +968,7 @@ components:
     Schema: {type: object, additionalProperties: false, required: [namespace, rules, breaches], properties: {
       namespace: {type: string}, rules: {$ref: '#/components/schemas/TextsByName', description: By target.}, breaches: {$ref: '#/components/schemas/Violations'}}}
     PendingList: {type: object, additionalProperties: false, required: [pending], properties: {
+      next: {type: string},
       pending: {type: array, items: {oneOf: [{$ref: '#/components/schemas/Expiry'}, {$ref: '#/components/schemas/Scheduled'}]}}}}
     Pending: {type: object, required: [id, due, revision, author, node, reason, namespaces], properties: {
       id: {type: string}, due: {$ref: '#/components/schemas/Time'}, revision: {$ref: '#/components/schemas/Revision'}, author: {type: string},
@@ -976,6 +979,7 @@ components:
     Scheduled: {allOf: [{$ref: '#/components/schemas/Pending'}], type: object, unevaluatedProperties: false, required: [changes], properties: {
       changes: {$ref: '#/components/schemas/Texts', description: For people.}}}
     Rollouts: {type: object, additionalProperties: false, required: [rollouts], properties: {
+      next: {type: string},
       aborted: {type: array, items: {$ref: '#/components/schemas/AbortedCandidates'}},
       rollouts: {type: array, items: {$ref: '#/components/schemas/Rollout'}}}}
     Rollout: {allOf: [{$ref: '#/components/schemas/Notice'}], type: object, unevaluatedProperties: false,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.Confab;
 import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.cli.client.ClusterClient;
 import dev.confab.format.ConfigFormat;
 import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.state.rollout.RolloutNotes;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -128,6 +130,36 @@ final class GitSafeguardsTest {
         assertThat(RolloutNotes.aborted(
                         NodeAccess.CONFAB.get().node(node).replica().state(), "busy"))
                 .hasSize(RolloutNotes.ABORTED_MAX);
+    }
+
+    @Test
+    void shouldKnowTheSafeguardsOnAllPages() {
+        git.write("paged/aborted.yml", "k: 1")
+                .write("paged/temporary.yml", "k: 1")
+                .merge("paged", "");
+        node.rollout(rollOut("paged/aborted", "k", "0")).abort().join();
+        node.map("paged/temporary").put("k", "incident", Duration.ofHours(1)).join();
+        List<String> large = List.of("large/a", "large/b", "large/c");
+        List<String> newestFirst = new ArrayList<>();
+        for (String namespace : large) {
+            String halfAPage = "x".repeat(ClusterClient.PAGE_BYTES / 2);
+            node.map(namespace).put("k", halfAPage).join();
+            node.map(namespace).put("k", "small", Duration.ofHours(2)).join();
+            newestFirst.add(0, rollOut(namespace, "other", halfAPage));
+        }
+
+        Ended rollouts = git.run("rollout");
+        Ended pending = git.run("pending");
+        Ended unchanged = git.merge("paged", "");
+        Ended aborted = git.write("paged/aborted.yml", "k: 0").merge("paged", "");
+        newestFirst.forEach(id -> node.rollout(id).abort().join());
+        large.forEach(namespace -> node.map(namespace).remove("k").join());
+
+        assertThat(rollouts.out()).containsSubsequence(newestFirst);
+        assertThat(pending.out()).containsSubsequence("paged/temporary", "large/a", "large/b", "large/c");
+        assertThat(unchanged.exitCode()).as(unchanged.err()).isZero();
+        assertThat(node.map("paged/temporary").get("k")).contains("incident");
+        assertThat(aborted.err()).contains("was aborted", "paged/aborted:k");
     }
 
     @Test

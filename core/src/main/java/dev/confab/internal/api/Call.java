@@ -331,10 +331,9 @@ final class Call {
     /** Measures the JSON first, so that it is refused before it takes the heap, and is allocated once. */
     byte[] json(Record answer) {
         Object view = shown(answer);
-        long[] length = {1};
-        Json.write(view, piece -> length[0] += piece.getBytes(UTF_8).length);
-        reserve(length[0]);
-        ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(length[0]));
+        long length = Json.utf8Bytes(view) + 1;
+        reserve(length);
+        ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(length));
         Json.write(view, piece -> bytes.put(piece.getBytes(UTF_8)));
         return bytes.put((byte) '\n').array();
     }

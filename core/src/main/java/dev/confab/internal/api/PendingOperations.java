@@ -15,8 +15,9 @@ final class PendingOperations {
     private PendingOperations() {}
 
     static PendingList list(Call call) {
-        return new PendingList(
-                readable(call).map(pending -> view(call, pending)).toList());
+        IdPage<PendingView> page = IdPage.of(
+                call, readable(call).map(pending -> view(call, pending)).toList(), PendingView::id);
+        return new PendingList(page.items(), page.next());
     }
 
     static Record cancel(Call call) {

@@ -56,12 +56,18 @@ final class RolloutOperations {
             statuses = call.confab().rollouts();
             call.refresh();
         } while (Rollouts.differ(before, call.state()));
-        return new RolloutList(
+        IdPage<RolloutView> page = IdPage.of(
+                call,
                 statuses.stream()
                         .filter(rollout -> (rollout.phase().isOpen() || !onlyOpen) && call.maySee(rollout))
                         .map(rollout -> view(call, rollout))
                         .toList(),
-                withDigests ? Optional.of(aborted(call)) : Optional.empty());
+                RolloutView::id);
+        // The digests come last, so that they cover a rollout that is aborted between two pages.
+        return new RolloutList(
+                page.items(),
+                withDigests && page.next().isEmpty() ? Optional.of(aborted(call)) : Optional.empty(),
+                page.next());
     }
 
     private static List<AbortedCandidates> aborted(Call call) {

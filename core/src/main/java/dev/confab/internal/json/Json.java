@@ -5,6 +5,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.Map;
@@ -70,6 +71,13 @@ public final class Json {
     /** Passes that line on in pieces. */
     public static void write(Object value, Consumer<String> out) {
         write(value, "", out);
+    }
+
+    /** The size of that line, without making it. */
+    public static long utf8Bytes(Object value) {
+        long[] bytes = {0};
+        write(value, piece -> bytes[0] += piece.getBytes(StandardCharsets.UTF_8).length);
+        return bytes[0];
     }
 
     /** Returns it as a file, with two spaces for each level. */

@@ -6,15 +6,18 @@ import dev.confab.Confab;
 import dev.confab.internal.api.message.HistoryMessages.CommitPage;
 import dev.confab.internal.api.message.HistoryMessages.EventPage;
 import dev.confab.internal.api.message.HistoryMessages.EventView;
+import dev.confab.internal.api.message.ValueMessages.PendingList;
 import dev.confab.internal.http.Request;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.node.NodeAccess;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,6 +74,26 @@ final class AnswerBudgetTest {
             assertThat(page.events()).map(EventView::revision).containsExactly(revision);
             position = page.position();
         }
+    }
+
+    @Test
+    void shouldPagePendingChangesWhoseOrderChangesMeanwhile() {
+        Set<String> keys = confab.map("big").toMap().keySet();
+        keys.forEach(
+                key -> confab.map("big").put(key, "small", Duration.ofHours(2)).join());
+        List<String> listed = new ArrayList<>();
+
+        for (Optional<String> next = Optional.of(""); next.isPresent(); ) {
+            PendingList page = JsonObject.parse(
+                            get("pending?pageBytes=250000&after=" + next.get()).text())
+                    .as(PendingList.class);
+            assertThat(page.pending()).hasSize(3);
+            page.pending().forEach(each -> listed.add(each.key().orElseThrow()));
+            next = page.next();
+            confab.map("big").put("k9", "sooner", Duration.ofHours(1)).join();
+        }
+
+        assertThat(listed).containsExactlyInAnyOrderElementsOf(keys);
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.gossip.wire.Address;
 import dev.confab.testing.Http;
+import dev.confab.testing.Sleep;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -133,6 +134,21 @@ final class HttpListenerTest {
 
         assertThat(http.get("/live")).startsWith("HTTP/1.1 200");
         assertThat(rest(sockets.get(0)).length()).isLessThan(LARGE_BYTES);
+    }
+
+    /** Linux would grow the send buffer to megabytes, and report no progress until a third of it is read. */
+    @Test
+    void shouldKeepAClientThatReadsSlowlyButSteadily() throws IOException {
+        start(Duration.ofSeconds(2), NEVER);
+        Socket socket = send("GET /large HTTP/1.0\r\n\r\n");
+        int bytes = 0;
+
+        for (int i = 0; i < 30; i++) {
+            bytes += socket.getInputStream().readNBytes(45_000).length;
+            Sleep.atLeast(Duration.ofMillis(100));
+        }
+
+        assertThat(bytes + rest(socket).length()).isGreaterThan(LARGE_BYTES);
     }
 
     @Test

@@ -27,8 +27,10 @@ import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.write.ClientSealing;
 import dev.confab.sealing.PublicSealKey;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -36,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -146,12 +149,38 @@ public final class ClusterClient implements ClusterReader {
     }
 
     public List<RolloutView> rollouts() {
-        return send(ApiRequest.get("rollouts"), RolloutList.class).rollouts();
+        return allRollouts(ApiRequest.get("rollouts")).rollouts();
     }
 
     public List<RolloutView> openRollouts() {
-        return send(ApiRequest.get("rollouts").with("open", true), RolloutList.class)
-                .rollouts();
+        return allRollouts(ApiRequest.get("rollouts").with("open", true)).rollouts();
+    }
+
+    /** The open ones first, and of each kind the one with the latest change. */
+    private RolloutList allRollouts(ApiRequest request) {
+        List<RolloutList> pages = pages(request, RolloutList.class, RolloutList::next);
+        return new RolloutList(
+                pages.stream()
+                        .flatMap(page -> page.rollouts().stream())
+                        .sorted(Comparator.comparing(
+                                        (RolloutView each) -> each.phase().isOpen())
+                                .thenComparingLong(RolloutView::revision)
+                                .reversed())
+                        .toList(),
+                pages.get(pages.size() - 1).aborted(),
+                Optional.empty());
+    }
+
+    /** A node of 0.3.0 answers with the whole list, and refuses a later page. */
+    private <T extends Record> List<T> pages(ApiRequest list, Class<T> type, Function<T, Optional<String>> next) {
+        List<T> pages = new ArrayList<>();
+        Optional<String> after = Optional.empty();
+        do {
+            T page = send(list.withIfKnown("pageBytes", PAGE_BYTES).with("after", after.orElse(null)), type);
+            pages.add(page);
+            after = next.apply(page);
+        } while (after.isPresent());
+        return pages;
     }
 
     public RolloutView rollout(String id) {
@@ -168,7 +197,10 @@ public final class ClusterClient implements ClusterReader {
 
     @Override
     public List<PendingView> pending() {
-        return send(ApiRequest.get("pending"), PendingList.class).pending();
+        return pages(ApiRequest.get("pending"), PendingList.class, PendingList::next).stream()
+                .flatMap(page -> page.pending().stream())
+                .sorted(Comparator.comparing(PendingView::due).thenComparingLong(PendingView::revision))
+                .toList();
     }
 
     /** The temporary values, each with its {@code namespace} and {@code key}. */
@@ -212,7 +244,7 @@ public final class ClusterClient implements ClusterReader {
 
     @Override
     public RolloutList rolloutsWithDigests() {
-        return send(ApiRequest.get("rollouts").withIfKnown("digests", true), RolloutList.class);
+        return allRollouts(ApiRequest.get("rollouts").withIfKnown("digests", true));
     }
 
     @Override

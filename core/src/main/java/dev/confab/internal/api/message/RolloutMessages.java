@@ -32,7 +32,7 @@ public interface RolloutMessages {
     /** What a writer has to know of a rollout in one of its namespaces. */
     record RolloutNotice(String id, List<String> namespaces, String author, String progress, String audience) {}
 
-    record RolloutList(List<RolloutView> rollouts, Optional<List<AbortedCandidates>> aborted) {}
+    record RolloutList(List<RolloutView> rollouts, Optional<List<AbortedCandidates>> aborted, Optional<String> next) {}
 
     /** What an aborted rollout tried in one namespace. */
     record AbortedCandidates(String rollout, String namespace, List<String> digests) {}

@@ -68,7 +68,7 @@ public interface ValueMessages {
         }
     }
 
-    record PendingList(List<PendingView> pending) {}
+    record PendingList(List<PendingView> pending, Optional<String> next) {}
 
     /** A temporary value, which has a key, or a scheduled change, which has changes. */
     record PendingView(
