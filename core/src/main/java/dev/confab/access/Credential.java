@@ -49,11 +49,11 @@ public final class Credential {
 
     private static String clean(@Nullable String given) {
         if (given == null) {
-            throw new InvalidTokenException("the token must be a JWT, was null");
+            throw new InvalidTokenException("the token must be one word, was null");
         }
         String token = PREFIX.matcher(given).replaceFirst("").strip();
         if (token.isEmpty()) {
-            throw new InvalidTokenException("the token must be a JWT, was empty");
+            throw new InvalidTokenException("the token must be one word, was empty");
         }
         if (token.length() > TOKEN_CHARS_MAX) {
             throw new InvalidTokenException("the token must have at most " + TOKEN_CHARS_MAX + " characters, had "
@@ -61,7 +61,7 @@ public final class Credential {
         }
         if (!token.chars().allMatch(c -> c > ' ' && c <= '~')) {
             throw new InvalidTokenException(
-                    "the token must be a JWT, but has a space, a line break or a character beyond ASCII inside; pass the token alone, on one line");
+                    "the token must be one word, but has a space, a line break or a character beyond ASCII inside; pass the token alone, on one line");
         }
         return token;
     }

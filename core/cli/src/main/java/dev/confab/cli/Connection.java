@@ -9,14 +9,15 @@ import dev.confab.cli.sealing.KeyFiles;
 import dev.confab.gossip.DnsDiscovery;
 import dev.confab.gossip.transport.ClusterSecret;
 import dev.confab.gossip.transport.Tls;
+import dev.confab.internal.api.LocalApi;
 import dev.confab.internal.options.OptionGroups;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * The way into one cluster. Immutable.
@@ -30,10 +31,6 @@ public record Connection(ConfabOptions options, String place, Duration timeout) 
     public static final String LABEL = "program";
 
     static final String LABEL_VALUE = "confab-cli";
-
-    /** The parts of a failed {@code awaitReady} that would only distract from its cause. */
-    private static final Pattern TRUE_OF_EVERY_COMMAND =
-            Pattern.compile("^node \\S+ is not ready after \\S+ |(; )?this node, \\S+ is not in its seed list [^;]*");
 
     /** @throws IllegalArgumentException if the settings are not enough or do not fit together */
     static Connection of(ConnectionSettings settings, Duration timeout) {
@@ -56,13 +53,6 @@ public record Connection(ConfabOptions options, String place, Duration timeout) 
     /** Whether that node is a command that joins for a moment. */
     static boolean isCommand(PeerStatus node) {
         return LABEL_VALUE.equals(node.labels().get(LABEL));
-    }
-
-    /** Returns the library's reason why a command's node is not ready. */
-    static String cause(RuntimeException notReady) {
-        return TRUE_OF_EVERY_COMMAND
-                .matcher(String.valueOf(notReady.getMessage()))
-                .replaceAll("");
     }
 
     /** Returns the options by which a node of any name reaches the cluster and is let in. Throws as {@link #of}. */
@@ -139,7 +129,10 @@ public record Connection(ConfabOptions options, String place, Duration timeout) 
         } catch (IllegalStateException e) {
             throw new NotJoinedException(
                     "no cluster let this command in at " + place + " within " + timeout.toMillis() + " ms: "
-                            + advice(confab.status()) + cause(e),
+                            + advice(confab.status())
+                            + (e.getCause() instanceof TimeoutException
+                                    ? "it waits for: " + LocalApi.waitsFor(confab)
+                                    : e.getMessage()),
                     e,
                     isBehindPeers(confab));
         }

@@ -75,11 +75,11 @@ final class TemporaryVoter {
         try {
             return Confab.recover(copies.addBackups(options, program.settings()).build(), how, copies.untrusted());
         } catch (NoQuorumException e) {
-            throw new NotJoinedException(Connection.cause(e).replaceAll(": $", "") + NOBODY_ALIVE, e);
+            throw new NotJoinedException(e.getMessage() + NOBODY_ALIVE, e);
         } catch (RecoveryNotForcedException e) {
             throw e;
         } catch (IllegalStateException e) {
-            throw new RefusedException(Connection.cause(e));
+            throw new RefusedException(Failure.message(e));
         }
     }
 

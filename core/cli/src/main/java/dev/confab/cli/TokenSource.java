@@ -46,18 +46,9 @@ public final class TokenSource {
 
     /** As {@link #find}, for a URL, which always needs one. */
     public static Credential require(ConnectionSettings settings) {
-        return readForUrl(settings)
+        return read(settings)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "--url needs a token: give --token-file FILE, CONFAB_TOKEN or --token-command COMMAND"));
-    }
-
-    private static Optional<Credential> readForUrl(ConnectionSettings settings) {
-        try {
-            return read(settings);
-        } catch (InvalidTokenException e) {
-            throw new InvalidTokenException(
-                    String.valueOf(e.getMessage()).replace("must be a JWT", "must be one word"));
-        }
     }
 
     /** Whether the token comes from a command, which may print another if it is run again. */

@@ -31,6 +31,11 @@ public final class LocalApi implements AutoCloseable {
                         : Caller.ofToken(principals.get(0), principals.subList(1, principals.size())));
     }
 
+    /** What that node waits for before it is ready, and can answer. */
+    public static String waitsFor(Confab confab) {
+        return NodeAccess.CONFAB.get().node(confab).waitsFor();
+    }
+
     /** Blocks until the operation has ended. */
     public Response answer(Request request) {
         return operations

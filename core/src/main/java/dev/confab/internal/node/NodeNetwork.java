@@ -137,10 +137,11 @@ final class NodeNetwork {
             FoundingTerms terms = new FoundingTerms(options.founders(), options.backups() != null, isLastChoice);
             return new DiscoveryFormation(founder, terms, identity.ownFounding().orElse(null), random);
         }
-        return identity.record()
+        Formation formation = identity.record()
                 .map(record -> Formation.settled(founder, record))
                 .orElseGet(() -> options.discovery() == null
                         ? Formation.begin(founder, options.seeds(), random, Formation.PROBE_INTERVAL_NANOS)
                         : Formation.seek(founder, options.seeds(), random, Formation.PROBE_INTERVAL_NANOS));
+        return options.nodeMetadata().isApplication() ? formation : formation.asVisitor();
     }
 }

@@ -2,7 +2,6 @@ package dev.confab.cli.sealing;
 
 import dev.confab.cli.ClusterCommand;
 import dev.confab.cli.Console;
-import dev.confab.cli.Failure;
 import dev.confab.cli.ProgramCommand;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
@@ -145,7 +144,8 @@ public final class SealCommand extends ProgramCommand {
         try {
             return ConfigFile.replaceValues(TextInput.name(source), bytes, its, seal);
         } catch (ConfigFormatException e) {
-            throw new RefusedException(Failure.message(e).replace("nothing was imported", "nothing was sealed"));
+            String place = e.line() == 0 ? e.source() : e.source() + ":" + e.line() + ":" + e.column();
+            throw new RefusedException(place + ": " + e.reason() + "; fix the file, nothing was sealed");
         }
     }
 }

@@ -46,6 +46,7 @@ public final class Formation implements FormationProtocol {
     private FormationOutcome outcome = new FormationOutcome.Undecided("not asked anybody yet");
     private Optional<String> objection = Optional.empty();
     private Optional<FoundingRecord> settled = Optional.empty();
+    private boolean isVisitor;
 
     private Formation(Founder self, List<Seed> seeds, boolean isSeed, Random random, long intervalNanos) {
         this.self = self;
@@ -94,6 +95,12 @@ public final class Formation implements FormationProtocol {
         Formation formation = new Formation(self, List.of(), false, new Random(0), PROBE_INTERVAL_NANOS);
         formation.settle(record);
         return formation;
+    }
+
+    /** Marks this node as one that joins for a moment, like a command, so that nobody expects it among the seeds. Returns this. */
+    public Formation asVisitor() {
+        isVisitor = true;
+        return this;
     }
 
     /**
@@ -246,8 +253,10 @@ public final class Formation implements FormationProtocol {
             if (problems.isEmpty()) {
                 problems.add("an answer of a voter");
             }
-            problems.add("this node, " + self + ", is not in its seed list " + seedTexts
-                    + " and waits for the seeds to form a cluster");
+            if (!isVisitor) {
+                problems.add("this node, " + self + ", is not in its seed list " + seedTexts
+                        + " and waits for the seeds to form a cluster");
+            }
         } else if (objection.isPresent()) {
             problems.add(0, "to found a cluster, " + objection.get());
         } else if (problems.isEmpty()) {
