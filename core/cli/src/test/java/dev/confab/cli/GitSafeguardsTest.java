@@ -86,6 +86,7 @@ final class GitSafeguardsTest {
         assertThat(apply.exitCode()).as(apply.err()).isZero();
         assertThat(node.rollout(planned).status().phase()).isEqualTo(RolloutPhase.ABORTED);
         assertThat(node.rollout(byHand).status().phase().isOpen()).isTrue();
+        assertThat(git.run("apply ~/plan.json").err()).as("a second run").doesNotContain("aborted rollout");
     }
 
     @Test

@@ -163,8 +163,11 @@ public final class ApplyCommand extends WriteCommand {
 
     /** It is said at once, because it holds even if the write fails. */
     private void abort(ClusterClient cluster, String id) {
-        cluster.send(writeOptions.addTo(ApiRequest.of("POST", "rollouts", id, "actions", "abort")), WriteView.class);
-        program().complain(Escapes.line("aborted rollout " + id + ": the files no longer have its values"));
+        WriteView answer = cluster.send(
+                writeOptions.addTo(ApiRequest.of("POST", "rollouts", id, "actions", "abort")), WriteView.class);
+        if (answer.outcome().equals("committed")) {
+            program().complain(Escapes.line("aborted rollout " + id + ": the files no longer have its values"));
+        }
     }
 
     private ApiRequest rollout(List<String> given) {
