@@ -50,6 +50,8 @@ public final class PermissionDeniedException extends RuntimeException {
                 ? missing + "permissions need TLS, with the voters' certificates named"
                 : missing + "an administrator can give it with access().grant(\"" + principal + "\", \"" + namespace
                         + "\", Right." + right + ")"
-                        + (right == Right.ADMIN ? ". A voter's certificate needs no grant, if it sends no token" : "");
+                        + (right == Right.ADMIN
+                                ? ", which also covers all below it, or can make this change instead. A voter's certificate needs no grant, if it sends no token"
+                                : "");
     }
 }
