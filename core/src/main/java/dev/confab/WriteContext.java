@@ -4,6 +4,7 @@ import dev.confab.access.Credential;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.permissions.Permissions;
 import dev.confab.internal.seal.Keyring;
+import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.write.BearerToken;
@@ -98,7 +99,9 @@ record WriteContext(
     /** What the command would do, by what this node has now. Only the leader knows who a token is, so grants are checked only without one. */
     DryRun dryRun(Command command) {
         Encryption encryption = encryption();
-        Rehearsal rehearsal = node.writes().rehearse(author, reason, command, encryption);
+        Cause cause = new Cause(author, node.replica().node().name(), reason);
+        Rehearsal rehearsal = node.writes()
+                .rehearse(cause, command, encryption, node.permissions().now());
         DryRunEvaluation evaluation = rehearsal.evaluation();
         Permissions permissions = node.permissions();
         boolean knowsCaller =

@@ -143,6 +143,19 @@ final class TenantCommandsTest {
     }
 
     @Test
+    void shouldForeseeThatAPlanExceedsTheDailyBytes() {
+        done("root", "quota set daily daily-bytes=2000");
+        GitRepository git = new GitRepository(home, environment("root")).write("daily.yml", "k: " + "x".repeat(3_000));
+
+        Ended plan = git.run("plan ~/config --in daily");
+
+        assertThat(plan.exitCode()).isOne();
+        assertThat(plan.err()).contains("the quota of daily on daily-bytes allows 2000");
+        done("root", "quota remove daily");
+        assertThat(git.merge("daily", "").exitCode()).isZero();
+    }
+
+    @Test
     void shouldLetASealedTenantRotateItsKey() throws IOException {
         TestSealKey first = TestSealKey.generate();
         TestSealKey second = TestSealKey.generate();

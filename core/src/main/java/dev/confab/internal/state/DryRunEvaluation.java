@@ -5,6 +5,7 @@ import dev.confab.internal.state.access.AccessCheck;
 import dev.confab.internal.state.access.Caller;
 import dev.confab.model.RequestId;
 import dev.confab.schema.Violations;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +33,13 @@ public record DryRunEvaluation(
 
     /** Rehearses an update, an assignment, or one that was checked. Pure. */
     public static DryRunEvaluation of(State state, Cause cause, Command command) {
+        return at(null, state, cause, command);
+    }
+
+    /** As {@link #of}. If the time is given, it also checks the daily bytes of quotas. */
+    public static DryRunEvaluation at(@Nullable Instant now, State state, Cause cause, Command command) {
         Request request = new Request(NOBODY, state.head().epoch(), state.revision(), cause, command);
-        Evaluation evaluation = new Evaluation(state, request, cause, state.time()).asDryRun();
+        Evaluation evaluation = new Evaluation(state, request, cause, state.time()).withQuotasAt(now);
         Decision decision = evaluation.applied().decision();
         Commit attempt = evaluation.attempt();
         Namespace stillOpen = evaluation.after().namespace(SystemNamespaces.ROLLOUTS);

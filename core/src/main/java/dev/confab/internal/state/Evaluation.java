@@ -40,7 +40,7 @@ final class Evaluation {
     private Cause cause;
     private State after;
     private boolean isByAdministrator;
-    private boolean knowsTheDay = true;
+    private @Nullable Instant quotaTime;
     private Collection<Operation> carriedOut = List.of();
     private @Nullable Commit attempt;
     private @Nullable State attempted;
@@ -50,6 +50,7 @@ final class Evaluation {
         this.before = before;
         this.request = request;
         this.time = time;
+        this.quotaTime = time;
         this.limits = new LimitChecks(before);
         this.cause = cause;
         this.after = before;
@@ -65,9 +66,9 @@ final class Evaluation {
         return this;
     }
 
-    /** A dry run has only the time of the last commit, so it cannot tell whether a new day has begun. */
-    Evaluation asDryRun() {
-        knowsTheDay = false;
+    /** For a dry run, whose own time is that of the last commit: checks daily bytes as of that time, or not at all for null. */
+    Evaluation withQuotasAt(@Nullable Instant now) {
+        quotaTime = now;
         return this;
     }
 
@@ -112,7 +113,7 @@ final class Evaluation {
         if (check == null) {
             return applied;
         }
-        Decision refused = isByAdministrator ? null : check.refusal(knowsTheDay);
+        Decision refused = isByAdministrator ? null : check.refusal(quotaTime != null);
         if (refused != null && QuotaCheck.alwaysPasses(command, attempt)) {
             refused = null;
             if (command instanceof Command.Update
@@ -126,7 +127,9 @@ final class Evaluation {
 
     private @Nullable QuotaCheck quotaCheck(Applied applied) {
         Commit commit = applied.commit();
-        return commit == null || before.census().quotas().isEmpty() ? null : new QuotaCheck(before, commit, after);
+        return commit == null || before.census().quotas().isEmpty()
+                ? null
+                : new QuotaCheck(before, commit, after, Objects.requireNonNullElse(quotaTime, time));
     }
 
     /**

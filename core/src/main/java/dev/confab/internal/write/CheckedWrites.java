@@ -19,6 +19,7 @@ import dev.confab.model.Outcome;
 import dev.confab.schema.Violation;
 import dev.confab.schema.Violations;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -115,11 +116,10 @@ public final class CheckedWrites {
     }
 
     /** What the command would lead to on this node as it is now, with what is wrong with it by all rules. */
-    public Rehearsal rehearse(String author, String reason, Command command, Encryption encryption) {
+    public Rehearsal rehearse(Cause cause, Command command, Encryption encryption, Instant now) {
         State state = replica.state();
-        Cause cause = new Cause(author, replica.node().name(), reason);
         NodeChecks.Look look = checks.look(state, cause, command, encryption, 1);
-        return new Rehearsal(evaluate(state, cause, look), look.failure());
+        return new Rehearsal(evaluate(now, state, cause, look), look.failure());
     }
 
     /** For one write or preview. */
@@ -138,8 +138,8 @@ public final class CheckedWrites {
     }
 
     /** As for voters, rules count only for a command that its conditions and the limits allow, and that changes something. */
-    private static DryRunEvaluation evaluate(State state, Cause cause, NodeChecks.Look look) {
-        DryRunEvaluation dryRunEvaluation = DryRunEvaluation.of(state, cause, look.command());
+    private static DryRunEvaluation evaluate(@Nullable Instant now, State state, Cause cause, NodeChecks.Look look) {
+        DryRunEvaluation dryRunEvaluation = DryRunEvaluation.at(now, state, cause, look.command());
         Decision decision = dryRunEvaluation.decision();
         boolean reachesRules = dryRunEvaluation.after() != null
                 || decision instanceof Decision.Invalid
@@ -298,14 +298,14 @@ public final class CheckedWrites {
             if (Edits.touches(command, namespace -> isSealedAfter(seen.revision(), state, namespace))) {
                 return told; // it may say that plaintext has leaked, which a new look would not
             }
-            Decision here = evaluate(state, cause, checks.look(state, cause, command, encryption, looks))
+            Decision here = evaluate(null, state, cause, checks.look(state, cause, command, encryption, looks))
                     .decision();
             return here instanceof Decision.Invalid invalid ? invalid.toException() : told;
         }
 
         /** The state is as new as the call, so the voters would have decided the same at that point. */
         private void refuse(State state, NodeChecks.Look look) {
-            Decision decision = evaluate(state, cause, look).decision();
+            Decision decision = evaluate(null, state, cause, look).decision();
             RuntimeException failure = look.failure() != null ? look.failure() : Rehearsal.failureOf(decision);
             if (failure != null) {
                 told.completeExceptionally(failure);

@@ -172,7 +172,9 @@ final class TenantsTest {
                 .isInstanceOf(Decision.Invalid.class);
         commit(GREEDY, abort());
         commit(GREEDY, update(new Operation.Remove("prod/greedy/a", "k")));
+        assertThat(dryRun(put("prod/greedy/a", "w"))).isInstanceOf(Decision.Refused.class);
         now = now.plus(Duration.ofDays(1));
+        assertThat(dryRun(put("prod/greedy/a", "w"))).isInstanceOf(Decision.Decided.class);
         commit(GREEDY, put("prod/greedy/a", "w"));
     }
 
@@ -256,6 +258,11 @@ final class TenantsTest {
         assertThat(CallerCodec.encode(Caller.ofToken("u", List.of()).named("n")))
                 .containsExactly(5, 1, 'u', 0, 1, 'n');
         assertThat(RequestCodec.decode(RequestCodec.encode(start))).isEqualTo(start);
+    }
+
+    private Decision dryRun(Command command) {
+        return DryRunEvaluation.at(now, state(), new Cause("ann", "node", ""), command)
+                .decision();
     }
 
     private State state() {

@@ -42,11 +42,11 @@ public final class QuotaCheck {
     /** The daily bytes of the prefixes that the commit concerns, with its own. */
     private final SortedMap<String, Long> written = new TreeMap<>();
 
-    public QuotaCheck(State before, Commit commit, State after) {
+    public QuotaCheck(State before, Commit commit, State after, Instant time) {
         this.before = before;
         this.after = after;
         this.census = before.census();
-        this.time = commit.time();
+        this.time = time;
         Map<String, Set<String>> ownersByNamespace = new HashMap<>();
         for (Change change : commit.changes()) {
             Set<String> owners = Subjects.isShared(change.namespace())
