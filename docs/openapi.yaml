@@ -916,6 +916,7 @@ components:
     Caller: {type: object, additionalProperties: false, required: [principals, grants], properties: {
       exactReads: {type: array, items: {$ref: '#/components/schemas/ExactRead'}},
       principals: {$ref: '#/components/schemas/Texts', description: 'Who it is, and then its groups.'},
+      name: {type: string, description: From the issuer's name claim.},
       grants: {type: array, items: {$ref: '#/components/schemas/Grant'}}}}
     Head: {type: object, additionalProperties: false, required: [cluster, node, position, revision, valueBytesMax], properties: {
       cluster: {type: string}, node: {type: string}, position: {$ref: '#/components/schemas/Position'}, revision: {$ref: '#/components/schemas/Revision'},

@@ -83,7 +83,7 @@ function Console() {
         scrollTo(0, 0);
     }, [hash.value]);
     return all(
-        h(Header, { view: name, user }),
+        h(Header, { view: name, caller: caller.data }),
         h(ConnectionNotice, null),
         h(
             'div',
@@ -98,8 +98,8 @@ function Console() {
     );
 }
 
-/** @param {{view: string, user?: string}} props */
-function Header({ view, user }) {
+/** @param {{view: string, caller?: Api['Caller']}} props */
+function Header({ view, caller }) {
     const cluster = useApi('Head', 'head').data?.cluster;
 
     const unsaved = draft.use().length;
@@ -135,7 +135,7 @@ function Header({ view, user }) {
                 'aria-label': 'Search keys and values',
             }),
         ),
-        muted(user),
+        h('span', { class: 'muted user', title: caller?.principals[0] }, caller?.name ?? caller?.principals[0]),
         button('Log out', logOut),
     );
 }

@@ -47,7 +47,11 @@ export const time = (instant) =>
     h('time', { dateTime: instant, title: instant }, new Date(instant).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' }));
 
 /** @param {Api['Authorship']} made */
-export const authorship = (made) => (made.time ? all(made.author, muted(time(made.time))) : muted(`revision ${made.revision}`));
+export const authorship = (made) =>
+    made.time ? all(shortAuthor(made.author), muted(time(made.time))) : muted(`revision ${made.revision}`);
+
+/** Beside a name, the beginning of a long subject is enough for a table. */
+const shortAuthor = (author = '') => h('span', { title: author }, author.replace(/^(user[^\s:]*:[\w-]{8})[\w-]{20,}(?= \[)/, '$1…'));
 
 /** Links to the first and the next page. @param {string} view @param {Query} at @param {string} name @param {string | number} [next] */
 export const pages = (view, at, name, next) =>

@@ -287,6 +287,7 @@ describe('the console', { timeout: 900_000 }, () => {
         await alice.save();
         await alice.click('Back to prod/acme/login');
         await alice.sees('user:alice [alice@acme.example]');
+        assert.match(await alice.page.locator('header').innerText(), /alice@acme.example/);
         const token = () => alice.page.evaluate(async () => (await import('./session.js')).currentToken());
         const first = await token();
         await alice.page.reload();

@@ -17,6 +17,11 @@ interface ApiCaller {
     /** The caller's principal, followed by its groups. */
     List<String> principals();
 
+    /** The name that its token gives it, for people; it proves nothing. */
+    default Optional<String> displayName() {
+        return Optional.empty();
+    }
+
     /** Returns why it lacks that right in that namespace; empty if it has it. */
     Optional<Problem> denial(State state, Right right, String namespace);
 

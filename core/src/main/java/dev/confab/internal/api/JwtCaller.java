@@ -21,6 +21,11 @@ record JwtCaller(Confab confab, String token, TokenVerifier.Holder holder) imple
     }
 
     @Override
+    public Optional<String> displayName() {
+        return Optional.of(holder.caller().name()).filter(name -> !name.isEmpty());
+    }
+
+    @Override
     public Optional<Problem> denial(State state, Right right, String namespace) {
         return ApiCaller.byGrants(state, holder.caller(), right, namespace);
     }

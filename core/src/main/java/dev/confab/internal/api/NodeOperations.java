@@ -16,6 +16,7 @@ final class NodeOperations {
     static Record caller(Call call) {
         return new CallerView(
                 call.caller().principals(),
+                call.caller().displayName(),
                 call.caller().grants(call.state()),
                 Grants.of(call.state()).exactReads().stream()
                         .filter(read -> call.caller().principals().contains(read.principal()))

@@ -79,6 +79,7 @@ final class AccessWhoamiCommand extends ClusterCommand {
         List<String> principals = await(access.principals());
         return new CallerView(
                 principals,
+                Optional.empty(),
                 access.grants().stream()
                         .filter(grant -> principals.contains(grant.principal()))
                         .toList(),

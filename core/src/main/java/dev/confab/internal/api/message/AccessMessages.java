@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Grants and seals. */
 public interface AccessMessages {
 
-    record CallerView(List<String> principals, List<Grant> grants, List<ExactRead> exactReads) {}
+    record CallerView(List<String> principals, Optional<String> name, List<Grant> grants, List<ExactRead> exactReads) {}
 
     record SealList(List<SealView> prefixes) {}
 
