@@ -349,7 +349,7 @@ paths:
     get:
       operationId: listPending
       summary: The temporary values and scheduled changes all of whose namespaces the caller may read.
-      parameters: [{name: after, in: query, schema: {type: string}, description: The next of the previous page. Pages are cut by id.}, {$ref: '#/components/parameters/pageBytes'},
+      parameters: [{name: after, in: query, schema: {type: string}, description: The next of the previous page. The order holds only within a page.}, {$ref: '#/components/parameters/pageBytes'},
                    {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/PendingList'}}},
@@ -372,7 +372,7 @@ paths:
     get:
       operationId: listRollouts
       summary: The open and the last ended rollouts that have a namespace which the caller may read.
-      parameters: [{name: after, in: query, schema: {type: string}, description: The next of the previous page. Pages are cut by id.}, {$ref: '#/components/parameters/pageBytes'},
+      parameters: [{name: after, in: query, schema: {type: string}, description: The next of the previous page. The order holds only within a page.}, {$ref: '#/components/parameters/pageBytes'},
                    {name: open, in: query, schema: {type: boolean}, description: Only running and paused ones.},
                    {name: digests, in: query, schema: {type: boolean}, description: Adds to the last page what aborted ones tried.}]
       responses:

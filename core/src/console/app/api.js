@@ -4,6 +4,19 @@ import { currentToken, session, setToken } from './session.js';
 
 const ANSWER_MAX_MILLIS = 40_000;
 
+const PAGE_BYTES = 1_000_000;
+
+/** @param {Api['Rollout']} rollout */
+export const isOpen = ({ phase }) => phase === 'running' || phase === 'paused';
+
+/** The API sorts only within a page. */
+const ORDERS = {
+    /** @param {Api['Pending']} a @param {Api['Pending']} b */
+    pending: (a, b) => Date.parse(a.due) - Date.parse(b.due),
+    /** @param {Api['Rollout']} a @param {Api['Rollout']} b */
+    rollouts: (a, b) => Number(isOpen(b)) - Number(isOpen(a)) || b.revision - a.revision,
+};
+
 /** @typedef {{method?: string, query?: Query, body?: unknown, ifMatch?: string}} Options */
 
 /** Counts the changes that views have to read again for. */
@@ -57,7 +70,23 @@ export function queryText(query) {
  * @param {Options} options
  * @returns {Promise<Api[T]>}
  */
-export async function send(_answer, path, { query, body, method = body ? 'POST' : 'GET', ifMatch } = {}) {
+export async function send(_answer, path, options = {}) {
+    return (path === 'rollouts' || path === 'pending') && !options.body ? readPages(path, options.query) : request(path, options);
+}
+
+/** These lists hold values, so a node may have room for only a part. @param {keyof typeof ORDERS} list @param {Query} [query] */
+async function readPages(list, query) {
+    const items = [];
+    let page;
+    do {
+        page = await request(list, { query: { ...query, pageBytes: PAGE_BYTES, after: page?.next } });
+        items.push(...page[list]);
+    } while (page.next);
+    return { ...page, [list]: items.sort(ORDERS[list]) };
+}
+
+/** @param {string} path @param {Options} options */
+async function request(path, { query, body, method = body ? 'POST' : 'GET', ifMatch }) {
     const asked = session.value;
     const headers = {
         Authorization: `Bearer ${await currentToken()}`,

@@ -328,6 +328,20 @@ describe('the console', { timeout: 900_000 }, () => {
         assert.doesNotMatch(person.page.url(), /token/);
     });
 
+    test('lists the pending changes of all pages by their time', async () => {
+        for (const [key, time] of [
+            ['a', '3h'],
+            ['b', '2h'],
+            ['c', '1h'],
+        ]) {
+            await store('pages', { [key]: 'x '.repeat(260_000) });
+            await cluster.api(`PUT keys/pages/${key}?expiresAfter=${time}`, 1);
+        }
+        const root = await logIn('root', 'pending');
+        await root.sees(/c goes back.*b goes back.*a goes back/);
+        assert.match(root.received, /after=pages/);
+    });
+
     test('finds out what became of a save whose node has died, and shows that node', async () => {
         await store('prod/acme/lost', { k: 1 });
         const root = await logIn('root', 'browse?ns=prod/acme/lost');

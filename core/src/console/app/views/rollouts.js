@@ -1,6 +1,6 @@
 // What the cluster is about to do by itself: rollouts, temporary values and scheduled changes.
 import { h, useState } from '../preact.js';
-import { Problem, refresh, send, useApi, useMissingGrant } from '../api.js';
+import { Problem, isOpen, refresh, send, useApi, useMissingGrant } from '../api.js';
 import { addToDraft } from '../draft.js';
 import { withoutMark } from '../save.js';
 import { Dialog, Form, all, badge, button, count, field, go, link, loaded, muted, note, pages, row, table, time } from '../ui.js';
@@ -32,8 +32,8 @@ export function Rollouts() {
 export function Rollout({ at: { id } }) {
     const path = `rollouts/${encodeURIComponent(id)}`;
     const found = useApi('Rollout', path);
-    const isOpen = found.data?.phase === 'running' || found.data?.phase === 'paused';
-    const evidence = useApi('Evidence', isOpen ? `${path}/evidence` : '', { everyMillis: 3000 });
+    const isUnderWay = found.data && isOpen(found.data);
+    const evidence = useApi('Evidence', isUnderWay ? `${path}/evidence` : '', { everyMillis: 3000 });
     const missing = useMissingGrant(found.data?.namespaces ?? []);
     /** @param {string} title @param {string} effect */
     const action = (title, effect) =>
@@ -53,7 +53,7 @@ export function Rollout({ at: { id } }) {
             rollout.note && note('info', rollout.note),
             Boolean(rollout.cutOffHolders?.length) &&
                 note('warn', `These nodes do not answer, and may still have the new values: ${rollout.cutOffHolders?.join(', ')}`),
-            isOpen && [
+            isUnderWay && [
                 row(
                     rollout.phase === 'paused' ? action('Resume', 'It goes on by itself.') : action('Pause', 'It stays at this step.'),
                     action('Advance', 'It takes the next step now; after the last one it is promoted.'),

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.Problem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,13 +16,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,8 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("cluster")
 final class ProxyTest {
 
-    @RegisterExtension
-    static final ShopCluster shop = new ShopCluster();
+    private static ShopCluster.Nodes shop;
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -38,6 +41,16 @@ final class ProxyTest {
     private volatile String refusedMethod = "GET";
     private HttpServer proxy;
     private GitRepository user;
+
+    @BeforeAll
+    static void startNode() {
+        shop = ShopCluster.Nodes.start(1);
+    }
+
+    @AfterAll
+    static void stopNode() throws IOException {
+        shop.close();
+    }
 
     @BeforeEach
     void start(@TempDir Path home) throws IOException {
@@ -72,6 +85,30 @@ final class ProxyTest {
         refusedMethod = "POST";
         refusals.set(1);
         assertThat(user.run("put proxied/once k 1").exitCode()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldReadAListWholeIfAnOlderNodeIsAskedForALaterPage() {
+        for (String key : List.of("a", "b", "c")) {
+            user.run("put pages " + key + " " + "x".repeat(ClusterClient.PAGE_BYTES / 2));
+            user.run("put pages " + key + " small --for 1h");
+        }
+        AtomicInteger laterPages = new AtomicInteger();
+        proxy.createContext("/confab/v1/pending", exchange -> {
+            if (exchange.getRequestURI().getQuery().contains("after=")) {
+                laterPages.incrementAndGet();
+                exchange.getResponseHeaders().set("Content-Type", Problem.CONTENT_TYPE);
+                exchange.sendResponseHeaders(400, -1);
+                exchange.close();
+            } else {
+                forward(exchange);
+            }
+        });
+
+        String listed = user.run("pending").out();
+
+        assertThat(listed).containsOnlyOnce("pages:a").contains("pages:c");
+        assertThat(laterPages).hasPositiveValue();
     }
 
     private void forward(HttpExchange exchange) throws IOException {

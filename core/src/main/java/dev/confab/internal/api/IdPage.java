@@ -18,6 +18,9 @@ import java.util.function.Function;
 record IdPage<T extends Record>(List<T> items, Optional<String> next) {
 
     static <T extends Record> IdPage<T> of(Call call, List<T> all, Function<T, String> id) {
+        if (call.pageBytes() == Long.MAX_VALUE && call.query().find("after").isEmpty()) {
+            return new IdPage<>(all, Optional.empty());
+        }
         NavigableMap<String, T> byId = new TreeMap<>();
         all.forEach(item -> byId.put(id.apply(item), item));
         Iterator<T> rest = byId.tailMap(call.query().find("after").orElse(""), false)

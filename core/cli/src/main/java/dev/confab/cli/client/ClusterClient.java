@@ -156,7 +156,7 @@ public final class ClusterClient implements ClusterReader {
         return allRollouts(ApiRequest.get("rollouts").with("open", true)).rollouts();
     }
 
-    /** The open ones first, and of each kind the one with the latest change. */
+    /** The open ones, then the ended ones, each with the latest change first. */
     private RolloutList allRollouts(ApiRequest request) {
         List<RolloutList> pages = pages(request, RolloutList.class, RolloutList::next);
         return new RolloutList(
@@ -171,15 +171,20 @@ public final class ClusterClient implements ClusterReader {
                 Optional.empty());
     }
 
-    /** A node of 0.3.0 answers with the whole list, and refuses a later page. */
+    /** A node of 0.3.0 has only whole lists. Behind a load balancer it may be asked for a later page, which it refuses. */
     private <T extends Record> List<T> pages(ApiRequest list, Class<T> type, Function<T, Optional<String>> next) {
         List<T> pages = new ArrayList<>();
-        Optional<String> after = Optional.empty();
-        do {
-            T page = send(list.withIfKnown("pageBytes", PAGE_BYTES).with("after", after.orElse(null)), type);
+        Optional<String> after = Optional.of("");
+        while (after.isPresent()) {
+            Response response =
+                    endpoint.send(list.withIfKnown("pageBytes", PAGE_BYTES).with("after", after.get()));
+            if (response.status() == 400 && !response.headers().containsKey(Problem.API_LEVEL)) {
+                return List.of(send(list, type));
+            }
+            T page = JsonObject.parse(checked(response).text()).as(type);
             pages.add(page);
             after = next.apply(page);
-        } while (after.isPresent());
+        }
         return pages;
     }
 
