@@ -49,11 +49,11 @@ public final class Credential {
 
     private static String clean(@Nullable String given) {
         if (given == null) {
-            throw new InvalidTokenException("the token must be one word, was null");
+            throw new InvalidTokenException("the token must not be null");
         }
         String token = PREFIX.matcher(given).replaceFirst("").strip();
         if (token.isEmpty()) {
-            throw new InvalidTokenException("the token must be one word, was empty");
+            throw new InvalidTokenException("the token must not be empty");
         }
         if (token.length() > TOKEN_CHARS_MAX) {
             throw new InvalidTokenException("the token must have at most " + TOKEN_CHARS_MAX + " characters, had "

@@ -51,7 +51,7 @@ public final class PermissionDeniedException extends RuntimeException {
                 : missing + "an administrator can give it with access().grant(\"" + principal + "\", \"" + namespace
                         + "\", Right." + right + ")"
                         + (right == Right.ADMIN
-                                ? ", which also covers all below it, or can make this change instead. A voter's certificate needs no grant, if it sends no token"
+                                ? ". That also covers all below it; if this is too much, let the administrator make the change. A voter's certificate needs no grant, if it sends no token"
                                 : "");
     }
 }

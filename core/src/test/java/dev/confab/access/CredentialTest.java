@@ -24,7 +24,7 @@ final class CredentialTest {
     void shouldRefuseWhatIsNoTokenWithoutShowingIt(String text) {
         assertThatThrownBy(() -> Credential.jwt(text))
                 .isInstanceOf(InvalidTokenException.class)
-                .hasMessageStartingWith("the token must be one word")
+                .hasMessageStartingWith("the token must")
                 .hasMessageNotContaining("secret");
         assertThatThrownBy(Credential.jwt(() -> text)::token).isInstanceOf(InvalidTokenException.class);
     }

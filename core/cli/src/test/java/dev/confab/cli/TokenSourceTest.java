@@ -72,10 +72,10 @@ final class TokenSourceTest {
 
     @Test
     void shouldNeverFallBackToTheCertificate() throws IOException {
-        assertRefused(put(Map.of("CONFAB_TOKEN", "")), 1, "CONFAB_TOKEN: the token must be one word, was empty");
+        assertRefused(put(Map.of("CONFAB_TOKEN", "")), 1, "CONFAB_TOKEN: the token must not be empty");
         assertRefused(put(Map.of("CONFAB_TOKEN_FILE", "")), 1, "must name a file");
         assertRefused(put(Map.of(), "--token-file="), 1, "must name a file");
-        assertRefused(put(Map.of(), "--token-file", file("empty", "\n")), 1, "empty: the token must be one word");
+        assertRefused(put(Map.of(), "--token-file", file("empty", "\n")), 1, "empty: the token must not be empty");
         assertRefused(put(Map.of(), "--token-file", home.resolve("none").toString()), 1, "must be readable");
         assertRefused(put(Map.of("CONFAB_TOKEN", TOKEN, "CONFAB_TOKEN_FILE", "a")), 2, "both set");
         assertRefused(put(Map.of(), "--config", file("a.properties", "confab.token-file=")), 1, "must name a file");
