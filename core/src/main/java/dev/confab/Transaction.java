@@ -128,7 +128,7 @@ public final class Transaction {
     /** What {@link #commit} would do, by what this node has now. Asks nobody, writes nothing, and may be called again; throws as that. */
     public DryRun dryRun() {
         DryRun asked = context.dryRun(command());
-        return effectiveAt == null ? asked : asked.withDifferencesOf(context.dryRun(asOfNow()));
+        return effectiveAt == null ? asked : asked.withDifferencesOf(context.dryRun(asOfNow(), null));
     }
 
     /**

@@ -13,6 +13,7 @@ import dev.confab.internal.write.Rehearsal;
 import dev.confab.internal.write.Requester;
 import dev.confab.model.Outcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -98,10 +99,14 @@ record WriteContext(
 
     /** What the command would do, by what this node has now. Only the leader knows who a token is, so grants are checked only without one. */
     DryRun dryRun(Command command) {
+        return dryRun(command, node.permissions().now());
+    }
+
+    /** Without a time, the daily bytes of quotas are not checked. */
+    DryRun dryRun(Command command, @Nullable Instant now) {
         Encryption encryption = encryption();
         Cause cause = new Cause(author, node.replica().node().name(), reason);
-        Rehearsal rehearsal = node.writes()
-                .rehearse(cause, command, encryption, node.permissions().now());
+        Rehearsal rehearsal = node.writes().rehearse(cause, command, encryption, now);
         DryRunEvaluation evaluation = rehearsal.evaluation();
         Permissions permissions = node.permissions();
         boolean knowsCaller =

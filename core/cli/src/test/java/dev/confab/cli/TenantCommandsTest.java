@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.DryRun;
 import dev.confab.access.Credential;
 import dev.confab.access.Right;
 import dev.confab.cli.ShopCluster.Ended;
@@ -18,6 +19,7 @@ import dev.confab.testing.TestSealKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -153,6 +155,38 @@ final class TenantCommandsTest {
         assertThat(plan.err()).contains("the quota of daily on daily-bytes allows 2000");
         done("root", "quota remove daily");
         assertThat(git.merge("daily", "").exitCode()).isZero();
+    }
+
+    @Test
+    void shouldSayHowToStopARolloutIfAQuotaRefusesItsRevert() {
+        GitRepository git = new GitRepository(home, environment("root"));
+        git.write("spent.yml", "k: good").merge("spent", "");
+        String id = git.write("spent.yml", "k: bad")
+                .merge("spent", "--steps 10% --requests --paused")
+                .out()
+                .strip();
+        git.write("spent.yml", "{k: good, more: 1}").run("plan ~/config --in spent --out ~/early.json");
+        done("root", "quota set spent daily-bytes=1");
+
+        assertThat(List.of(git.merge("spent", ""), git.run("apply ~/early.json")))
+                .allSatisfy(ended -> assertThat(ended.err()).contains("daily-bytes", "confab rollout abort " + id));
+        done("root", "rollout abort " + id);
+    }
+
+    @Test
+    void shouldNotChargeTodayForWhatAScheduleWillReplace() {
+        voter.map("later").put("k", "x".repeat(10_000)).join();
+        String id = done("root", "rollout start later k=new --steps 10% --requests --paused")
+                .out()
+                .strip();
+        done("root", "quota set later daily-bytes=5000");
+
+        DryRun dryRun = voter.transaction()
+                .put("later", "k", "small")
+                .effectiveAt(Instant.now().plusSeconds(200_000))
+                .dryRun();
+
+        assertThat(dryRun.abortedRollouts()).containsExactly(id);
     }
 
     @Test

@@ -66,7 +66,7 @@ final class Evaluation {
         return this;
     }
 
-    /** For a dry run, whose own time is that of the last commit: checks daily bytes as of that time, or not at all for null. */
+    /** For a dry run, whose own time is that of the last commit: checks daily bytes as of {@code now}, or not at all for null. */
     Evaluation withQuotasAt(@Nullable Instant now) {
         quotaTime = now;
         return this;

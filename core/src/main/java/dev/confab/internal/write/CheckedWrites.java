@@ -116,7 +116,7 @@ public final class CheckedWrites {
     }
 
     /** What the command would lead to on this node as it is now, with what is wrong with it by all rules. */
-    public Rehearsal rehearse(Cause cause, Command command, Encryption encryption, Instant now) {
+    public Rehearsal rehearse(Cause cause, Command command, Encryption encryption, @Nullable Instant now) {
         State state = replica.state();
         NodeChecks.Look look = checks.look(state, cause, command, encryption, 1);
         return new Rehearsal(evaluate(now, state, cause, look), look.failure());

@@ -139,9 +139,7 @@ public final class ApplyCommand extends WriteCommand {
                 .ifPresent(text -> refusals.add("conflict: " + text + "; nothing was written, plan again"));
 
         if (!refusals.isEmpty()) {
-            plan.aborts()
-                    .forEach(id -> refusals.add(
-                            "rollout " + id + " was not stopped either; to do that now: confab rollout abort " + id));
+            refusals.addAll(notStopped(plan));
             throw new RefusedException(refusals);
         }
         safeguards.laterRollouts().forEach(program()::warn);
@@ -151,6 +149,7 @@ public final class ApplyCommand extends WriteCommand {
     private void requireAccepted(DryRunView dryRun) {
         Optional<Problem> refusal = DryRunReport.refusal(dryRun);
         if (refusal.isPresent() && !plan.aborts().isEmpty()) {
+            notStopped(plan).forEach(program()::warn);
             throw refusal.get();
         }
         for (RolloutNotice ended : dryRun.abortedRollouts()) {
@@ -159,6 +158,13 @@ public final class ApplyCommand extends WriteCommand {
                         + ", but would also abort it; nothing was written. Promote or abort it, and plan again");
             }
         }
+    }
+
+    /** A sentence for each rollout that goes on because its plan was refused. */
+    static List<String> notStopped(SavedPlan plan) {
+        return plan.aborts().stream()
+                .map(id -> "rollout " + id + " was not stopped; to do that now: confab rollout abort " + id)
+                .toList();
     }
 
     /** It is said at once, because it holds even if the write fails. */

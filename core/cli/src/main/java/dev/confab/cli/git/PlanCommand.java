@@ -116,7 +116,9 @@ public final class PlanCommand extends ClusterCommand {
             try {
                 DryRunView dryRun = cluster.dryRun(PlanFile.patch(view.plan()));
                 warn(cluster, view);
-                if (out != null && dryRun.refusal().isEmpty()) {
+                if (dryRun.refusal().isPresent()) {
+                    ApplyCommand.notStopped(view.plan()).forEach(program()::warn);
+                } else if (out != null) {
                     PlanFile.write(view, out);
                 }
                 return report(view, dryRun);
