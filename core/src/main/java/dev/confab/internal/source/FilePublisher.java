@@ -1,6 +1,7 @@
 package dev.confab.internal.source;
 
 import dev.confab.access.PermissionDeniedException;
+import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.Seals;
 import dev.confab.internal.text.Log;
@@ -222,8 +223,10 @@ public final class FilePublisher {
         requireAny(files);
         PublicationPlan plan = PublicationPlan.of(options, files, new SealedFiles(seals, target.keyring()));
         id = plan.id();
+        // One state for the verdict and the condition, or a commit between them would be missed.
+        State state = target.state();
         PublicationRecord publicationRecord =
-                PublicationRecord.of(target.state().namespace(SystemNamespaces.source(options.name())));
+                PublicationRecord.of(state.namespace(SystemNamespaces.source(options.name())));
         PublicationRecord.Verdict verdict = publicationRecord.verdict(id, concluded, target.node());
         sealingProblem = verdict == PublicationRecord.Verdict.WAS_REPLACED ? null : plan.sealingProblem(disk);
         if (!isForced && verdict != PublicationRecord.Verdict.IS_NEWS) {
@@ -231,8 +234,7 @@ public final class FilePublisher {
             compare(nowNanos);
             return;
         }
-        Optional<Publication> publication =
-                plan.publication(target.state(), target.node(), isForced, followed, git(), disk);
+        Optional<Publication> publication = plan.publication(state, target.node(), isForced, followed, git(), disk);
         publication.ifPresent(this::write);
     }
 

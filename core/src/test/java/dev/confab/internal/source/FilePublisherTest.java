@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,6 +69,28 @@ final class FilePublisherTest {
         assertThat(node.filePublisher.status().isPublished()).isTrue();
         assertThat(node.filePublisher.status().revision()).isEqualTo(3);
         assertThat(node.problems).isEmpty();
+    }
+
+    @Test
+    void shouldPublishOnceWheneverTheCommitOfAnotherNodeArrives() throws IOException {
+        for (int reads = 0; reads < 20; reads++) {
+            village = new Village(home.resolve("after-" + reads));
+            village.isHolding = true;
+            village.file(ImportMode.REPLACE, UnaryOperator.identity()).write("orders.properties", "k=1");
+            village.passSeconds(2);
+            Village.Node late = village.file(ImportMode.REPLACE, UnaryOperator.identity());
+            late.write("orders.properties", "k=1");
+            AtomicInteger readsLeft = new AtomicInteger(reads);
+            late.beforeRead = () -> {
+                if (readsLeft.getAndDecrement() == 0) {
+                    village.release();
+                }
+            };
+
+            village.passSeconds(5);
+
+            assertThat(village.commits).as("it arrives after %d reads", reads).hasSize(1);
+        }
     }
 
     @Test

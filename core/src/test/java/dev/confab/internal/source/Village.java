@@ -143,6 +143,7 @@ final class Village {
         FilePublisher filePublisher;
         boolean isReady = true;
         Keyring keyring = Keyring.EMPTY;
+        Runnable beforeRead = () -> {};
 
         private Node(String name, Path directory) {
             this.name = name;
@@ -186,6 +187,7 @@ final class Village {
 
         @Override
         public State state() {
+            beforeRead.run();
             return machine.state();
         }
 
