@@ -24,7 +24,7 @@ final class CredentialTest {
     void shouldRefuseWhatIsNoTokenWithoutShowingIt(String text) {
         assertThatThrownBy(() -> Credential.jwt(text))
                 .isInstanceOf(InvalidTokenException.class)
-                .hasMessageStartingWith("the token must")
+                .hasMessageMatching("the token must (not be null|not be empty|be one word, but has .*)")
                 .hasMessageNotContaining("secret");
         assertThatThrownBy(Credential.jwt(() -> text)::token).isInstanceOf(InvalidTokenException.class);
     }
