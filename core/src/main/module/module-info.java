@@ -52,6 +52,9 @@ module dev.confab {
     exports dev.confab.spring;
     exports dev.confab.watch;
 
+    uses dev.confab.internal.frontend.FrontEnds;
+    provides dev.confab.internal.frontend.FrontEnds with dev.confab.internal.servers.HttpFrontEnds;
+
     opens dev.confab.spring to spring.beans, spring.boot, spring.context, spring.core;
     opens dev.confab.internal.options to spring.beans, spring.boot, spring.core;
 }

@@ -2,7 +2,7 @@ package dev.confab;
 
 import dev.confab.access.Credential;
 import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.api.AuthorAccess;
+import dev.confab.internal.frontend.AuthorAccess;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.NameRules;
 import dev.confab.internal.voters.VoterAdmin;

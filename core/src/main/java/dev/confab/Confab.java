@@ -6,14 +6,13 @@ import dev.confab.history.AuditPage;
 import dev.confab.history.Comparison;
 import dev.confab.history.HistoryRange;
 import dev.confab.history.PastStore;
-import dev.confab.internal.api.ApiOptions;
-import dev.confab.internal.api.ApiServer;
 import dev.confab.internal.concurrent.CallbackQueue;
+import dev.confab.internal.frontend.FrontEnds;
+import dev.confab.internal.frontend.StartCheck;
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.history.BackupFile;
 import dev.confab.internal.history.HistoryDecryptor;
 import dev.confab.internal.history.SealedAudit;
-import dev.confab.internal.http.CodecDependency;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.node.MetricsAccess;
 import dev.confab.internal.node.NettyVersions;
@@ -28,8 +27,6 @@ import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Tokens;
-import dev.confab.internal.statuspage.StartCheck;
-import dev.confab.internal.statuspage.StatusPage;
 import dev.confab.metrics.ConfabMetrics;
 import dev.confab.model.Limit;
 import dev.confab.model.NoQuorumException;
@@ -112,24 +109,21 @@ public final class Confab implements AutoCloseable {
     private final Duration liveStartWithin;
     private final Queue<FileSource> sources = new ConcurrentLinkedQueue<>();
     private final StartCheck startCheck;
-    private final StatusPage statusPage;
-    private final @Nullable ApiServer httpApi;
+    private final @Nullable FrontEnds frontEnds;
     private final Closer closer;
     private volatile @Nullable InitialValues initialValues; // only a node in memory has them
 
-    private Confab(ConfabOptions options, Node node, StatusPage statusPage, @Nullable ApiServer httpApi) {
+    private Confab(ConfabOptions options, Node node, @Nullable FrontEnds frontEnds) {
         this.node = node;
         this.writeDeadline = options.writeDeadline();
         this.self = new Author(WriteContext.of(node, writeDeadline));
         this.liveWithin = options.liveWithin();
         this.liveStartWithin = options.liveStartWithin();
         this.startCheck = new StartCheck(node, liveWithin, liveStartWithin);
-        this.statusPage = statusPage;
-        this.httpApi = httpApi;
+        this.frontEnds = frontEnds;
         this.closer = new Closer(options.node(), this::closeParts);
-        statusPage.show(node, startCheck);
-        if (httpApi != null) {
-            httpApi.serve(this, node);
+        if (frontEnds != null) {
+            frontEnds.serve(this, node, startCheck);
         }
     }
 
@@ -153,20 +147,15 @@ public final class Confab implements AutoCloseable {
     }
 
     private static Confab open(ConfabOptions options, Function<NodeOptions, Node> startNode) {
-        StatusPage statusPage = StatusPage.listen(options.statusPage());
-        ApiServer httpApi = null;
+        if (options.statusPage() == null && options.httpApi() == null) {
+            return new Confab(options, startNode.apply(options.node()), null);
+        }
+        FrontEnds frontEnds = FrontEnds.load();
         try {
-            ApiOptions api = options.httpApi();
-            if (api != null) {
-                CodecDependency.require("httpApi(...)");
-                httpApi = ApiServer.listen(api);
-            }
-            return new Confab(options, startNode.apply(options.node()), statusPage, httpApi);
+            frontEnds.listen(options.statusPage(), options.httpApi());
+            return new Confab(options, startNode.apply(options.node()), frontEnds);
         } catch (RuntimeException | Error e) {
-            if (httpApi != null) {
-                httpApi.close();
-            }
-            statusPage.close();
+            frontEnds.close();
             throw e;
         }
     }
@@ -816,9 +805,8 @@ public final class Confab implements AutoCloseable {
     }
 
     private void closeParts() {
-        statusPage.close();
-        if (httpApi != null) {
-            httpApi.close();
+        if (frontEnds != null) {
+            frontEnds.close();
         }
         sources.forEach(FileSource::stop);
         node.close();

@@ -2,8 +2,8 @@ package dev.confab.http;
 
 import dev.confab.access.Right;
 import dev.confab.gossip.wire.Address;
-import dev.confab.internal.api.ApiOptions;
-import dev.confab.internal.api.TokenFile;
+import dev.confab.internal.frontend.ApiOptions;
+import dev.confab.internal.frontend.TokenFile;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.confab.rollout;
 
-import dev.confab.internal.local.BeanContainer.PendingRestart;
+import dev.confab.internal.state.rollout.RestartMark;
 import java.util.Comparator;
 import java.util.List;
 
@@ -20,7 +20,7 @@ public record PendingRestarts(List<Key> keys, List<String> silent) {
          * {@code " (possibly)"}.
          */
         public boolean isCertain() {
-            return PendingRestart.isCertain(bean);
+            return RestartMark.isCertain(bean);
         }
     }
 

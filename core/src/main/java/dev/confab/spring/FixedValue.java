@@ -1,6 +1,6 @@
 package dev.confab.spring;
 
-import dev.confab.internal.local.BeanContainer.PendingRestart;
+import dev.confab.internal.state.rollout.RestartMark;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ record FixedValue(String bean, PropertyReader reader, PropertySnapshot start) {
 
     /** One that the bean may have kept, or may read again. */
     static FixedValue possibly(String bean, PropertyReader reader, PropertySnapshot start) {
-        return new FixedValue(PendingRestart.possibly(bean), reader, start);
+        return new FixedValue(RestartMark.possibly(bean), reader, start);
     }
 
     /** For each bean the keys of Confab because of which a start would give it something else now. */
@@ -46,11 +46,11 @@ record FixedValue(String bean, PropertyReader reader, PropertySnapshot start) {
     /** If one bean needs a restart for a key, it does not matter which others may. */
     private static void dropUncertainDuplicates(Map<String, SortedSet<String>> keysByBean) {
         Set<String> certain = keysByBean.entrySet().stream()
-                .filter(bean -> PendingRestart.isCertain(bean.getKey()))
+                .filter(bean -> RestartMark.isCertain(bean.getKey()))
                 .flatMap(bean -> bean.getValue().stream())
                 .collect(Collectors.toSet());
         keysByBean.forEach(
-                (bean, keys) -> keys.removeIf(key -> !PendingRestart.isCertain(bean) && certain.contains(key)));
+                (bean, keys) -> keys.removeIf(key -> !RestartMark.isCertain(bean) && certain.contains(key)));
         keysByBean.values().removeIf(Set::isEmpty);
     }
 

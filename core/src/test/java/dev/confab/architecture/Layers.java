@@ -38,7 +38,7 @@ public final class Layers {
      * except {@code dev.confab} itself, through which only {@code api} writes and {@code options} builds a node. A package that is not listed counts as part of its parent.
      */
     private static final List<Set<String>> INTERNAL = List.of(
-            Set.of("access", "text"),
+            Set.of("access", "disk", "text"),
             Set.of("concurrent", "gossip.wire", "journal", "schema"),
             Set.of("gossip.broadcast", "gossip.membership", "gossip.transport", "state", "validation"),
             Set.of("http", "json", "seal"),
@@ -51,7 +51,9 @@ public final class Layers {
             Set.of("voters"),
             Set.of("health", "permissions", "rollout", "usage"),
             Set.of("node"),
-            Set.of("api", "options", "statuspage"));
+            Set.of("frontend"),
+            Set.of("api", "options", "statuspage"),
+            Set.of("servers"));
 
     /** Programs that use Confab, and the internals that they may name: benchmarks measure some, the command line is a client of the API's operations, and seals for them. */
     private static final Map<String, Set<String>> PROGRAMS = Map.of(
@@ -179,7 +181,7 @@ public final class Layers {
         if (!named.startsWith(INTERNAL_PREFIX)) {
             return !named.equals("dev.confab")
                     || !from.startsWith(INTERNAL_PREFIX)
-                    || Set.of("api", "options").contains(area(from));
+                    || Set.of("api", "frontend", "options", "servers").contains(area(from));
         }
         Optional<String> program = program(from);
         if (program.isPresent()) {

@@ -3,6 +3,7 @@ package dev.confab.internal.api;
 import dev.confab.Confab;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.concurrent.DetachedThreads;
+import dev.confab.internal.frontend.ApiOptions;
 import dev.confab.internal.gossip.transport.tls.ServerCertificate;
 import dev.confab.internal.http.HttpHandler;
 import dev.confab.internal.http.HttpLimits;

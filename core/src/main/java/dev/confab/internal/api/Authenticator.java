@@ -2,6 +2,7 @@ package dev.confab.internal.api;
 
 import dev.confab.Confab;
 import dev.confab.access.InvalidTokenException;
+import dev.confab.internal.frontend.TokenFile;
 import dev.confab.internal.http.HttpHandler;
 import dev.confab.internal.http.Request;
 import dev.confab.internal.http.Response;

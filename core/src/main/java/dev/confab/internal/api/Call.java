@@ -10,6 +10,7 @@ import dev.confab.access.Right;
 import dev.confab.history.AuditEntry;
 import dev.confab.internal.api.message.BrowseMessages.Authorship;
 import dev.confab.internal.concurrent.Failures;
+import dev.confab.internal.frontend.AuthorAccess;
 import dev.confab.internal.http.Request;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.Json;

@@ -1,5 +1,6 @@
 package dev.confab.internal.api;
 
+import dev.confab.internal.frontend.ApiOptions;
 import dev.confab.internal.http.HttpHandler;
 import dev.confab.internal.http.Request;
 import dev.confab.internal.http.Response;

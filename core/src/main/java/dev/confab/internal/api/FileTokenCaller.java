@@ -5,6 +5,7 @@ import dev.confab.Confab;
 import dev.confab.access.Grant;
 import dev.confab.access.InvalidTokenException;
 import dev.confab.access.Right;
+import dev.confab.internal.frontend.TokenFile;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.State;
 import java.util.List;

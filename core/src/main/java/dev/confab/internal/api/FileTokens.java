@@ -2,6 +2,7 @@ package dev.confab.internal.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.confab.internal.frontend.TokenFile;
 import dev.confab.internal.state.codec.Sha256;
 import dev.confab.internal.text.Log;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import dev.confab.ImportResult;
 import dev.confab.access.Right;
 import dev.confab.internal.api.message.WriteMessages.ImportBody;
 import dev.confab.internal.api.message.WriteMessages.PatchBody;
+import dev.confab.internal.frontend.AuthorAccess;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.SystemNamespaces;

@@ -13,6 +13,7 @@ import dev.confab.internal.api.message.RolloutMessages.RolloutList;
 import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
 import dev.confab.internal.api.message.RolloutMessages.RolloutView;
 import dev.confab.internal.api.message.RolloutMessages.StartedRollout;
+import dev.confab.internal.frontend.AuthorAccess;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.rollout.RolloutStatuses;

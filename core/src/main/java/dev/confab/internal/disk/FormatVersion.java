@@ -1,4 +1,4 @@
-package dev.confab.internal.journal;
+package dev.confab.internal.disk;
 
 import java.io.IOException;
 import java.io.InputStream;

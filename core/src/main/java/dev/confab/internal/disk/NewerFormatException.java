@@ -1,4 +1,4 @@
-package dev.confab.internal.journal;
+package dev.confab.internal.disk;
 
 /** A file is in a format of a later release than this one. It was left as it is; the message says which it is and what to do. */
 public final class NewerFormatException extends IllegalStateException {

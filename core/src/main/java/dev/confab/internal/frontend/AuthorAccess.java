@@ -1,4 +1,4 @@
-package dev.confab.internal.api;
+package dev.confab.internal.frontend;
 
 import dev.confab.Author;
 import dev.confab.DryRun;

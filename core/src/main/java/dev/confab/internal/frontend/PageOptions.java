@@ -1,4 +1,4 @@
-package dev.confab.internal.statuspage;
+package dev.confab.internal.frontend;
 
 import dev.confab.gossip.wire.Address;
 

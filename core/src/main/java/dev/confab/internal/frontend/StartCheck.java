@@ -1,4 +1,4 @@
-package dev.confab.internal.statuspage;
+package dev.confab.internal.frontend;
 
 import dev.confab.internal.node.Node;
 import java.time.Duration;
@@ -31,14 +31,14 @@ public final class StartCheck {
         isOver = true;
     }
 
-    boolean isReady() {
+    public boolean isReady() {
         if (!isOver && node.isReady() && (isLive() || hasWaitedLongEnough())) {
             isOver = true;
         }
         return isOver && node.reads().beans().isStarted();
     }
 
-    String waitsFor() {
+    public String waitsFor() {
         return isOver ? "the start of its application" : node.waitsFor();
     }
 

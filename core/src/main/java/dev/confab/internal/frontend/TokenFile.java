@@ -1,4 +1,4 @@
-package dev.confab.internal.api;
+package dev.confab.internal.frontend;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -38,12 +38,12 @@ public record TokenFile(String name, Path file, Right right, List<String> prefix
         prefixes.forEach(GrantNames::requireNamespace);
     }
 
-    boolean allows(Right wanted, String namespace) {
+    public boolean allows(Right wanted, String namespace) {
         return right.includes(wanted) && prefixes.stream().anyMatch(prefix -> Grants.covers(prefix, namespace));
     }
 
     /** Returns the tokens that the file has now, or throws an {@link IllegalStateException} that quotes none. Blocks on the disk. */
-    List<String> read() {
+    public List<String> read() {
         List<String> lines = text().lines()
                 .map(line -> line.replaceFirst("(^|\\s)#.*", "").strip())
                 .toList();

@@ -10,7 +10,7 @@ import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
 import dev.confab.history.PastStore;
 import dev.confab.history.PastView;
-import dev.confab.internal.journal.NewerFormatException;
+import dev.confab.internal.disk.NewerFormatException;
 import dev.confab.internal.replica.CommitLog;
 import dev.confab.internal.replica.DelayedExecutor;
 import dev.confab.internal.replica.ReplicaObserver;

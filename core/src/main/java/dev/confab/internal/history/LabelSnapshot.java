@@ -1,10 +1,10 @@
 package dev.confab.internal.history;
 
 import dev.confab.gossip.wire.Epoch;
+import dev.confab.internal.disk.FormatVersion;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
-import dev.confab.internal.journal.FormatVersion;
 import dev.confab.internal.replica.DurableFile;
 import dev.confab.internal.state.Namespace;
 import dev.confab.model.VersionedValue;
@@ -72,7 +72,7 @@ record LabelSnapshot(Place place, Epoch epoch, long notedAt, Namespace namespace
         return writer.toBytes();
     }
 
-    /** Throws {@link dev.confab.internal.journal.NewerFormatException} where a later release wrote that file. Blocks on the disk. */
+    /** Throws {@link dev.confab.internal.disk.NewerFormatException} where a later release wrote that file. Blocks on the disk. */
     static void requireKnownFormat(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             in.skipNBytes(Integer.BYTES);
@@ -88,7 +88,7 @@ record LabelSnapshot(Place place, Epoch epoch, long notedAt, Namespace namespace
      * Reads one. Blocks on the disk.
      *
      * @throws MalformedException where it is damaged
-     * @throws dev.confab.internal.journal.NewerFormatException where a later release wrote it
+     * @throws dev.confab.internal.disk.NewerFormatException where a later release wrote it
      */
     static LabelSnapshot read(Path file) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));

@@ -1,7 +1,7 @@
 package dev.confab.internal.history;
 
+import dev.confab.internal.disk.FormatVersion;
 import dev.confab.internal.gossip.wire.MalformedException;
-import dev.confab.internal.journal.FormatVersion;
 import dev.confab.internal.replica.DurableFile;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -98,7 +98,7 @@ final class SegmentFile {
         return header.putInt(checksum(header.array(), 0, header.position())).flip();
     }
 
-    /** Throws {@link dev.confab.internal.journal.NewerFormatException} where a later release wrote that file. */
+    /** Throws {@link dev.confab.internal.disk.NewerFormatException} where a later release wrote that file. */
     static void requireKnownFormat(Path path) throws IOException {
         FormatVersion.require(path, MAGIC, FORMAT);
     }

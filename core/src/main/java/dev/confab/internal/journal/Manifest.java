@@ -1,5 +1,6 @@
 package dev.confab.internal.journal;
 
+import dev.confab.internal.disk.FormatVersion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

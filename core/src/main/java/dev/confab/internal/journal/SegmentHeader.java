@@ -1,5 +1,6 @@
 package dev.confab.internal.journal;
 
+import dev.confab.internal.disk.FormatVersion;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,7 @@
 package dev.confab.internal.journal;
 
+import dev.confab.internal.disk.FormatVersion;
+import dev.confab.internal.disk.NewerFormatException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package dev.confab.internal.local;
 
+import dev.confab.internal.state.rollout.RestartMark;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -13,20 +14,8 @@ public interface BeanContainer {
     /** A changed value that a bean takes only at the next start. The key is spelled as in its namespace. */
     record PendingRestart(String namespace, String key, String bean) {
 
-        /** Part of the bean's name, so that nodes and command lines of earlier releases show it too. Must not change. */
-        private static final String POSSIBLY = " (possibly)";
-
-        /** Marks a bean that has read the value at its start, but is not known to have kept it. */
-        public static String possibly(String bean) {
-            return bean + POSSIBLY;
-        }
-
-        public static boolean isCertain(String bean) {
-            return !bean.endsWith(POSSIBLY);
-        }
-
         public boolean isCertain() {
-            return isCertain(bean);
+            return RestartMark.isCertain(bean);
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.confab.internal.local;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.disk.NewerFormatException;
 import dev.confab.internal.gossip.membership.Founder;
 import dev.confab.internal.gossip.membership.FoundingRecord;
-import dev.confab.internal.journal.NewerFormatException;
 import dev.confab.internal.journal.RealDisk;
 import dev.confab.internal.raft.storage.RaftFiles;
 import dev.confab.internal.replica.DiskCopy;

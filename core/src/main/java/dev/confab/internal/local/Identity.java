@@ -1,12 +1,12 @@
 package dev.confab.internal.local;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.disk.FormatVersion;
 import dev.confab.internal.gossip.membership.FormationCodec;
 import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
-import dev.confab.internal.journal.FormatVersion;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

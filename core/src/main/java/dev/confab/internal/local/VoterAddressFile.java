@@ -2,13 +2,13 @@ package dev.confab.internal.local;
 
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.disk.FormatVersion;
+import dev.confab.internal.disk.NewerFormatException;
 import dev.confab.internal.gossip.membership.Seed;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.journal.Checksum;
-import dev.confab.internal.journal.FormatVersion;
-import dev.confab.internal.journal.NewerFormatException;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.replica.DurableFile;
 import dev.confab.internal.text.Log;

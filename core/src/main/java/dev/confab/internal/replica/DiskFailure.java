@@ -1,6 +1,6 @@
 package dev.confab.internal.replica;
 
-import dev.confab.internal.journal.NewerFormatException;
+import dev.confab.internal.disk.NewerFormatException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package dev.confab.internal.replica;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.disk.FormatVersion;
+import dev.confab.internal.disk.NewerFormatException;
 import dev.confab.internal.gossip.wire.MalformedException;
-import dev.confab.internal.journal.FormatVersion;
-import dev.confab.internal.journal.NewerFormatException;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.StateCodec;
 import dev.confab.internal.text.Log;
@@ -97,7 +97,7 @@ final class SnapshotFile {
         return State.EMPTY;
     }
 
-    /** @throws dev.confab.internal.journal.NewerFormatException where a later release wrote one of the generations */
+    /** @throws dev.confab.internal.disk.NewerFormatException where a later release wrote one of the generations */
     void write(State state) throws IOException {
         FormatVersion.require(path, MAGIC, FORMAT);
         FormatVersion.require(previous, MAGIC, FORMAT);

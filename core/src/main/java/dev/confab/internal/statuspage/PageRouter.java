@@ -1,5 +1,7 @@
 package dev.confab.internal.statuspage;
 
+import dev.confab.internal.frontend.PageOptions;
+import dev.confab.internal.frontend.StartCheck;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.http.Request;
 import dev.confab.internal.http.Response;

@@ -1,6 +1,8 @@
 package dev.confab.internal.statuspage;
 
 import dev.confab.gossip.wire.Address;
+import dev.confab.internal.frontend.PageOptions;
+import dev.confab.internal.frontend.StartCheck;
 import dev.confab.internal.http.HttpLimits;
 import dev.confab.internal.http.HttpListener;
 import dev.confab.internal.http.Workers;
@@ -14,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Brings requests to the {@link PageRouter}. Probes, metrics and pages run on different threads, so none waits for another. Thread-safe. */
-final class PageServer {
+public final class PageServer {
 
     private static final Log log = Log.of(PageServer.class);
     private static final String NAME = "confab-status-page";
@@ -35,11 +37,10 @@ final class PageServer {
         this.listener = listener;
     }
 
-    static PageServer bind(PageOptions options) {
+    /** Takes the port; requests wait until {@link #serve}. */
+    public static PageServer bind(PageOptions options) {
         Address address = options.address();
-
         try {
-
             return new PageServer(options, HttpListener.bind(NAME, address, LIMITS, null));
         } catch (IOException e) {
             throw new UncheckedIOException(
@@ -49,7 +50,7 @@ final class PageServer {
         }
     }
 
-    void serve(Node node, StartCheck startCheck) {
+    public void serve(Node node, StartCheck startCheck) {
         RecentChanges changes = new RecentChanges(node.history(), history, System::nanoTime);
         ReportReader reports = new ReportReader(node, startCheck, changes, Clock.systemUTC());
         PageRouter router = new PageRouter(node, startCheck, reports, options);
@@ -62,7 +63,8 @@ final class PageServer {
         log.info("[{}] shows its status at http://{}", node.cluster().self().id(), address);
     }
 
-    void close() {
+    /** Frees the port and ends all connections at once. Idempotent. */
+    public void close() {
         listener.close();
         List.of(pages, metrics, history).forEach(Workers::close);
     }

@@ -11,6 +11,8 @@ import dev.confab.ConfabOptions;
 import dev.confab.access.Right;
 import dev.confab.gossip.wire.Address;
 import dev.confab.http.HttpApi;
+import dev.confab.internal.frontend.ApiOptions;
+import dev.confab.internal.frontend.TokenFile;
 import dev.confab.internal.options.ApiProperties;
 import java.io.IOException;
 import java.nio.charset.Charset;

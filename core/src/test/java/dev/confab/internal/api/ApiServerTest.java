@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import dev.confab.Confab;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.http.HttpApi;
+import dev.confab.internal.frontend.ApiOptions;
 import dev.confab.internal.node.NodeAccess;
 import dev.confab.model.Token;
 import dev.confab.testing.Http;

@@ -9,6 +9,7 @@ import dev.confab.access.Right;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.api.ApiClient.Answer;
+import dev.confab.internal.frontend.TokenFile;
 import dev.confab.internal.http.HttpLimits;
 import dev.confab.internal.http.HttpListener;
 import dev.confab.internal.json.JsonObject;

@@ -3,6 +3,7 @@ package dev.confab.internal.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.internal.disk.NewerFormatException;
 import dev.confab.internal.journal.ForgetfulDisk.Operation;
 import java.io.IOException;
 import java.nio.ByteBuffer;

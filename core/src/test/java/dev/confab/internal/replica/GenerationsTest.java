@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.journal.NewerFormatException;
+import dev.confab.internal.disk.NewerFormatException;
 import dev.confab.internal.state.State;
 import dev.confab.testing.CommitHistory;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.confab.internal.raft.storage;
 
+import dev.confab.internal.disk.FormatVersion;
 import dev.confab.internal.journal.Checksum;
 import dev.confab.internal.journal.Disk;
 import dev.confab.internal.journal.DiskFile;
-import dev.confab.internal.journal.FormatVersion;
 import io.atomix.protocols.raft.storage.system.Configuration;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -52,7 +52,7 @@ public final class ConfigurationFile {
         return found == null && disk.exists(COPY) ? read(disk, COPY) : found;
     }
 
-    /** Throws {@link dev.confab.internal.journal.NewerFormatException} where a later release wrote one of the copies. */
+    /** Throws {@link dev.confab.internal.disk.NewerFormatException} where a later release wrote one of the copies. */
     static void requireKnownFormat(Disk disk) throws IOException {
         for (String name : List.of(NAME, COPY)) {
             if (disk.exists(name)) {

@@ -80,7 +80,7 @@ public final class RaftFiles extends RaftStorage {
     /**
      * Looks at the formats of all files of a voter, and changes nothing; what is damaged is passed over.
      *
-     * @throws dev.confab.internal.journal.NewerFormatException if a later release wrote one of them
+     * @throws dev.confab.internal.disk.NewerFormatException if a later release wrote one of them
      */
     public static void requireKnownFormats(Disk disk) throws IOException {
         JournalFormats.requireKnownFormats(disk);
