@@ -603,7 +603,7 @@
               <!-- Not <arguments>, which -Dexec.args would replace. Spring reads the classes of its package itself. -->
               <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath
                 "${maven.multiModuleProjectDirectory}/gossip/src/build/java/dev/confab/build/Desugar.java"
-                "${project.build.outputDirectory}" dev/confab/spring</commandlineArgs>
+                "${project.build.outputDirectory}" dev/confab/spring dev/confab/internal/spring</commandlineArgs>
             </configuration>
           </execution>
         </executions>
@@ -733,7 +733,7 @@
         <confab.tests>netty</confab.tests>
         <confab.tests.cluster>cluster &amp; (netty | slow)</confab.tests.cluster>
         <!-- Upgrades take too long to run twice, and the profile older-spring-boot runs the tests of Spring. -->
-        <surefire.excludes>dev/confab/upgrade/**,dev/confab/spring/**,**/*$*</surefire.excludes>
+        <surefire.excludes>dev/confab/upgrade/**,dev/confab/**/spring/**,**/*$*</surefire.excludes>
         <mdep.skip>true</mdep.skip>
         <skipITs>true</skipITs>
       </properties>

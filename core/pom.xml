@@ -694,7 +694,7 @@
                 </goals>
                 <configuration>
                   <!-- That one names types of 4.0; the test of examples/spring sees the health on Boot 3 too. -->
-                  <test>dev/confab/spring/*Test.java, !MonitoringAutoConfigurationTest</test>
+                  <test>dev/confab/**/spring/**/*Test.java, !MonitoringAutoConfigurationTest</test>
                   <argLine>${confab.tests.jvm}</argLine>
                   <forkCount>2</forkCount>
                   <classpathDependencyExcludes>

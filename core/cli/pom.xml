@@ -170,7 +170,7 @@
                   <!-- What makes beans of a node. -->
                   <artifact>dev.confab:confab-core</artifact>
                   <excludes>
-                    <exclude>dev/confab/spring/**</exclude>
+                    <exclude>dev/confab/**/spring/**</exclude>
                     <exclude>META-INF/spring*</exclude>
                     <exclude>META-INF/spring/**</exclude>
                   </excludes>

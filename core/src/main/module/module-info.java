@@ -56,5 +56,10 @@ module dev.confab {
     provides dev.confab.internal.frontend.FrontEnds with dev.confab.internal.servers.HttpFrontEnds;
 
     opens dev.confab.spring to spring.beans, spring.boot, spring.context, spring.core;
+    opens dev.confab.internal.spring.actuator to spring.beans, spring.boot, spring.context, spring.core;
+    opens dev.confab.internal.spring.rebind to spring.beans, spring.boot, spring.context, spring.core;
+    opens dev.confab.internal.spring.source to spring.beans, spring.boot, spring.context, spring.core;
+    opens dev.confab.internal.spring.start to spring.beans, spring.boot, spring.context, spring.core;
+    opens dev.confab.internal.spring.update to spring.beans, spring.boot, spring.context, spring.core;
     opens dev.confab.internal.options to spring.beans, spring.boot, spring.core;
 }

@@ -1,7 +1,22 @@
 package dev.confab.spring;
 
+import dev.confab.internal.spring.rebind.BindingRecorder;
+import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.NoChanges;
+import dev.confab.internal.spring.source.PropertyChanges;
+import dev.confab.internal.spring.source.SecretBindHandler;
+import dev.confab.internal.spring.source.SecretProperties;
+import dev.confab.internal.spring.start.BootVersion;
+import dev.confab.internal.spring.start.NodeMode;
+import dev.confab.internal.spring.start.RuntimeBeanRegistrar;
+import dev.confab.internal.spring.start.TestContexts;
+import dev.confab.internal.spring.update.FixedConditions;
+import dev.confab.internal.spring.update.LiveInstances;
+import dev.confab.internal.spring.update.PropertyUpdates;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -53,5 +68,16 @@ class LiveAutoConfiguration {
                 FixedConditions.record(beans);
             }
         };
+    }
+
+    /** Marks the context of a test and adds the live beans, which a slice leaves out like any auto-configuration that it does not list. */
+    static void prepareTest(ConfigurableApplicationContext context) {
+        TestContexts.mark(context.getEnvironment());
+        String name = LiveAutoConfiguration.class.getName();
+        if (BootVersion.isSupported()
+                && context.getBeanFactory() instanceof BeanDefinitionRegistry beans
+                && !beans.containsBeanDefinition(name)) {
+            beans.registerBeanDefinition(name, new RootBeanDefinition(LiveAutoConfiguration.class));
+        }
     }
 }

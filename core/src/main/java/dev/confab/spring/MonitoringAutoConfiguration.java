@@ -1,6 +1,11 @@
 package dev.confab.spring;
 
 import dev.confab.Confab;
+import dev.confab.internal.spring.actuator.HealthIndicatorFactory;
+import dev.confab.internal.spring.actuator.SecretSanitizer;
+import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.SecretProperties;
+import dev.confab.internal.spring.start.RuntimeBeanRegistrar;
 import dev.confab.metrics.ConfabMeterBinder;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

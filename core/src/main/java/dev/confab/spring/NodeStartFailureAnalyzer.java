@@ -1,5 +1,6 @@
 package dev.confab.spring;
 
+import dev.confab.internal.spring.start.NodeStartException;
 import java.util.concurrent.TimeoutException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;

@@ -1,6 +1,14 @@
 package dev.confab.spring;
 
 import dev.confab.Confab;
+import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.PropertyChanges;
+import dev.confab.internal.spring.start.InMemoryNodes;
+import dev.confab.internal.spring.start.NodeMode;
+import dev.confab.internal.spring.start.ReadinessListener;
+import dev.confab.internal.spring.start.RunningNode;
+import dev.confab.internal.spring.start.StartFailure;
+import dev.confab.internal.spring.start.TestContexts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
@@ -93,7 +101,7 @@ final class NodeStarter implements ApplicationListener<SpringApplicationEvent>, 
 
     private void onContext(ConfigurableApplicationContext initialized) {
         if (isTest) {
-            TestContexts.prepare(initialized);
+            LiveAutoConfiguration.prepareTest(initialized);
             startAfterInitializers(initialized);
         }
         if (node != null) {

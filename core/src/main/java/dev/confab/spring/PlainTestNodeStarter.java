@@ -1,6 +1,8 @@
 package dev.confab.spring;
 
 import dev.confab.Confab;
+import dev.confab.internal.spring.start.BootVersion;
+import dev.confab.internal.spring.start.RunningNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -50,7 +52,7 @@ final class PlainTestNodeStarter implements ContextCustomizerFactory {
                     || !context.getEnvironment().containsProperty("confab.namespace")) {
                 return;
             }
-            TestContexts.prepare(context);
+            LiveAutoConfiguration.prepareTest(context);
             new RuleSyntaxInitializer().initialize(context);
             RunningNode node = RunningNode.start(context.getEnvironment(), context.getParent());
             if (node != null) {

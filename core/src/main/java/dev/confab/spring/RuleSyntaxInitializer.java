@@ -1,5 +1,6 @@
 package dev.confab.spring;
 
+import dev.confab.internal.spring.source.RuleSyntaxConverter;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.context.ApplicationContextInitializer;

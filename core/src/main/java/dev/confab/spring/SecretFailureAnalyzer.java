@@ -1,5 +1,10 @@
 package dev.confab.spring;
 
+import dev.confab.internal.spring.source.BindFailure;
+import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.SecretBindHandler;
+import dev.confab.internal.spring.source.SecretProperties;
+import dev.confab.internal.spring.source.SecretValueException;
 import dev.confab.internal.state.seal.Seal;
 import dev.confab.sealing.SealedException;
 import java.util.Optional;

@@ -53,7 +53,7 @@ public final class Layers {
             Set.of("node"),
             Set.of("frontend"),
             Set.of("api", "options", "statuspage"),
-            Set.of("servers"));
+            Set.of("servers", "spring"));
 
     /** Programs that use Confab, and the internals that they may name: benchmarks measure some, the command line is a client of the API's operations, and seals for them. */
     private static final Map<String, Set<String>> PROGRAMS = Map.of(
@@ -88,7 +88,7 @@ public final class Layers {
             Pattern.compile("com\\.google\\.common(\\..*)?"),
             "raft",
             Pattern.compile("org\\.springframework(\\..*)?"),
-            "dev.confab.spring");
+            "spring");
 
     /** Stepped from outside: no thread, lock, clock, socket or random source of their own. */
     private static final Set<String> PURE = Set.of(
@@ -174,14 +174,14 @@ public final class Layers {
     private static boolean mayName(String from, String named) {
         for (Map.Entry<Pattern, String> library : LIBRARIES.entrySet()) {
             if (library.getKey().matcher(named).matches()) {
-                String home = API.contains(from) ? from : area(from);
+                String home = from.equals("dev.confab.spring") ? "spring" : area(from);
                 return home.equals(library.getValue()) || program(from).isPresent();
             }
         }
         if (!named.startsWith(INTERNAL_PREFIX)) {
             return !named.equals("dev.confab")
                     || !from.startsWith(INTERNAL_PREFIX)
-                    || Set.of("api", "frontend", "options", "servers").contains(area(from));
+                    || Set.of("api", "frontend", "options", "servers", "spring").contains(area(from));
         }
         Optional<String> program = program(from);
         if (program.isPresent()) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
 import dev.confab.fixtures.FreePorts;
+import dev.confab.internal.spring.start.NodeStartException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.Confab;
 import dev.confab.Transaction;
+import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.PropertyChanges;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

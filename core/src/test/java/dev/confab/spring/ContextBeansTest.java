@@ -3,6 +3,7 @@ package dev.confab.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.internal.spring.update.UpdateRunner;
 import dev.confab.spring.LiveApplication.Configured;
 import java.time.Duration;
 import java.util.Map;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.internal.spring.source.NoChanges;
+import dev.confab.internal.spring.update.LiveInstances;
 import dev.confab.spring.LiveApplication.Configured;
 import dev.confab.testing.LogCapture;
 import java.util.Map;

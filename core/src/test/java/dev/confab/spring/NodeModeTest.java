@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.Confab;
+import dev.confab.internal.spring.start.BootVersion;
+import dev.confab.internal.spring.start.NodeMode;
+import dev.confab.internal.spring.start.NodeStartException;
+import dev.confab.internal.spring.start.RunningNode;
 import dev.confab.testing.LogCapture;
 import java.io.IOException;
 import java.net.URL;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.Confab;
+import dev.confab.internal.spring.source.ConfabPropertySource;
 import dev.confab.model.ClosedException;
 import dev.confab.testing.LogCapture;
 import java.io.IOException;

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.internal.spring.actuator.HealthReport;
+import dev.confab.internal.spring.source.BindFailure;
+import dev.confab.internal.spring.start.SharedNodes;
 import dev.confab.sealing.SealedException;
 import dev.confab.settings.Rejection;
 import dev.confab.testing.LogCapture;

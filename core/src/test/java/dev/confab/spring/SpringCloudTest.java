@@ -9,6 +9,7 @@ import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.ConfigMap;
 import dev.confab.fixtures.FreePorts;
+import dev.confab.internal.spring.update.RefreshableLibrary;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.RolloutStatus;

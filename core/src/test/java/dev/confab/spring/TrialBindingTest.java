@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
+import dev.confab.internal.spring.rebind.BindingRecorder;
 import dev.confab.model.ImportMode;
 import java.time.Duration;
 import java.util.AbstractMap;

@@ -247,7 +247,7 @@ election-timeout=1s history.enabled=false history.commits=12 history.age=13d his
                 new SystemEnvironmentPropertySource("systemEnvironment", Map.copyOf(variables)),
                 new MapPropertySource("file", Map.copyOf(file)),
                 new MapPropertySource("label", Map.of("confab.labels.program", "confab-node")))));
-        Class<?> reader = Class.forName("dev.confab.spring.OptionProperties");
+        Class<?> reader = Class.forName("dev.confab.internal.spring.start.OptionProperties");
         Constructor<?> constructor = reader.getDeclaredConstructor(Binder.class, String.class);
         Method options = reader.getDeclaredMethod("options");
         constructor.setAccessible(true);

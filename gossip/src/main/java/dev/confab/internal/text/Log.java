@@ -23,6 +23,10 @@ public final class Log {
         return new Log(LoggerFactory.getLogger(type));
     }
 
+    public static Log named(String name) {
+        return new Log(LoggerFactory.getLogger(name));
+    }
+
     public void debug(String format, @Nullable Object... arguments) {
         if (logger.isDebugEnabled()) {
             log(LocationAwareLogger.DEBUG_INT, format, arguments);

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.actuator;
 
 import dev.confab.Confab;
 import java.lang.invoke.MethodHandle;
@@ -13,17 +13,17 @@ import org.springframework.util.ClassUtils;
  * Makes the {@code HealthIndicator} of a node for the Spring Boot that is there. The type moved to another package in 4.0 and kept its
  * methods; a class that named it could not be loaded with the other version, so it is found by its name.
  */
-final class HealthIndicatorFactory implements FactoryBean<Object> {
+public final class HealthIndicatorFactory implements FactoryBean<Object> {
 
-    static final String SINCE_BOOT_4 = "org.springframework.boot.health.contributor";
-    static final String BEFORE_BOOT_4 = "org.springframework.boot.actuate.health";
+    public static final String SINCE_BOOT_4 = "org.springframework.boot.health.contributor";
+    public static final String BEFORE_BOOT_4 = "org.springframework.boot.actuate.health";
 
     private final Confab confab;
     private final Class<?> indicatorType;
     private final Class<?> healthType;
 
     /** @param packageName where the types of this Spring Boot are */
-    HealthIndicatorFactory(Confab confab, String packageName) {
+    public HealthIndicatorFactory(Confab confab, String packageName) {
         ClassLoader loader = HealthIndicatorFactory.class.getClassLoader();
         this.confab = confab;
         this.indicatorType = ClassUtils.resolveClassName(packageName + ".HealthIndicator", loader);

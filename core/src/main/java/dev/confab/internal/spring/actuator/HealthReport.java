@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.actuator;
 
 import dev.confab.Confab;
 import dev.confab.Status;
@@ -13,9 +13,9 @@ import java.util.Map;
  *
  * @param details how the node stands to its cluster, without values
  */
-record HealthReport(boolean isUp, Map<String, Object> details) {
+public record HealthReport(boolean isUp, Map<String, Object> details) {
 
-    static HealthReport of(Confab confab) {
+    public static HealthReport of(Confab confab) {
         Status status = confab.status();
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("node", status.node());

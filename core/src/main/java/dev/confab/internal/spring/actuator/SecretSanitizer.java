@@ -1,5 +1,6 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.actuator;
 
+import dev.confab.internal.spring.source.SecretProperties;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
@@ -11,7 +12,7 @@ import org.springframework.core.env.PropertySource;
  * {@code show-values}. In an application with a sealed layer it also masks each text of a bean that no property has set: another bean may
  * have passed a secret on, as Spring Boot does with the password of a connection pool. Thread-safe.
  */
-record SecretSanitizer(SecretProperties secrets) implements SanitizingFunction, Ordered {
+public record SecretSanitizer(SecretProperties secrets) implements SanitizingFunction, Ordered {
 
     /** The first function that changes a value is the only one, and another may mask only a part. */
     @Override

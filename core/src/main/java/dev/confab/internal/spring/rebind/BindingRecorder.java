@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.rebind;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesBindHa
 import org.springframework.boot.context.properties.bind.BindHandler;
 
 /** Records each binding of a {@code @ConfigurationProperties} bean: a later one is compared with it to see what changed. Thread-safe. */
-final class BindingRecorder implements ConfigurationPropertiesBindHandlerAdvisor {
+public final class BindingRecorder implements ConfigurationPropertiesBindHandlerAdvisor {
 
     /** Of one class, the newest are kept: prototypes are bound without end. */
     private static final int BEANS_MAX = 64;
@@ -24,7 +24,7 @@ final class BindingRecorder implements ConfigurationPropertiesBindHandlerAdvisor
 
     /** Returns how the container bound that bean, or {@link BoundValue#NONE} if that is not known. */
     @SuppressWarnings("ReferenceEquality") // equal beans are not the same bean
-    synchronized BoundValue of(Object bean) {
+    public synchronized BoundValue of(Object bean) {
         return beans.getOrDefault(bean.getClass(), new ArrayDeque<>()).stream()
                 .filter(bound -> bound.value == bean || (bound.before != null && bound.before.isOf(bean)))
                 .findFirst()

@@ -1,6 +1,6 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.rebind;
 
-import dev.confab.spring.ObjectState.Saved;
+import dev.confab.internal.spring.rebind.ObjectState.Saved;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,10 +18,10 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * What Spring Boot bound under one name: the value that it passed to a setter, a constructor, a list or a map. It was converted from one
  * property, or put together from the children. Filled by {@link RecordingBindHandler}, then confined to the updates of one bean.
  */
-final class BoundValue {
+public final class BoundValue {
 
     /** Stands for a name without a value. Never modified. */
-    static final BoundValue NONE = new BoundValue(ConfigurationPropertyName.EMPTY);
+    public static final BoundValue NONE = new BoundValue(ConfigurationPropertyName.EMPTY);
 
     final ConfigurationPropertyName name;
 
@@ -69,6 +69,10 @@ final class BoundValue {
         this.name = name;
     }
 
+    public @Nullable Object value() {
+        return value;
+    }
+
     void complete(@Nullable Object bound) {
         value = bound;
         if (bound instanceof Map<?, ?> map) {
@@ -98,12 +102,12 @@ final class BoundValue {
         return treeAfter.isChangedSince(treeBefore, path);
     }
 
-    boolean isBound() {
+    public boolean isBound() {
         return value != null;
     }
 
     /** Whether a value was bound to that name, here or below. */
-    boolean has(ConfigurationPropertyName wanted) {
+    public boolean has(ConfigurationPropertyName wanted) {
         return name.equals(wanted)
                 || (name.isAncestorOf(wanted) && children.values().stream().anyMatch(child -> child.has(wanted)));
     }
@@ -127,7 +131,7 @@ final class BoundValue {
     }
 
     /** Whether the properties behind the two differ, or come in another order. */
-    boolean differsFrom(BoundValue other) {
+    public boolean differsFrom(BoundValue other) {
         if (isBound() != other.isBound() || !Objects.equals(text, other.text)) {
             return true;
         }

@@ -1,7 +1,7 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.rebind;
 
-import dev.confab.spring.ObjectState.Saved;
-import dev.confab.spring.PropertyCopier.Change;
+import dev.confab.internal.spring.rebind.ObjectState.Saved;
+import dev.confab.internal.spring.rebind.PropertyCopier.Change;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.rebind;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -16,7 +16,7 @@ import org.springframework.util.ReflectionUtils;
  * What the fields of an object, or the static fields of a class, held at one moment, with the contents of maps and collections. Fields
  * that are closed to reflection, as those of the JDK, are left out. Immutable.
  */
-final class ObjectState {
+public final class ObjectState {
 
     private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
         @Override
@@ -80,7 +80,7 @@ final class ObjectState {
     }
 
     /** Static ones and inherited ones included. */
-    static List<Field> fieldsOf(Class<?> type) {
+    public static List<Field> fieldsOf(Class<?> type) {
         return FIELDS.get(type);
     }
 

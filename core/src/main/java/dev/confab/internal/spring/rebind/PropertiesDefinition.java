@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.rebind;
 
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -34,7 +34,7 @@ import org.springframework.util.ClassUtils;
  * @param isConstructorBound whether it cannot change, as a record
  * @param isMadeByMethod whether a {@code @Bean} method makes the instance, which may be anything, a connection pool too
  */
-record PropertiesDefinition(
+public record PropertiesDefinition(
         ConfigurableApplicationContext context,
         String beanName,
         Class<?> type,
@@ -43,7 +43,7 @@ record PropertiesDefinition(
         boolean isMadeByMethod) {
 
     /** Returns null if that bean is not bound to properties. */
-    static @Nullable PropertiesDefinition of(ConfigurableApplicationContext context, String beanName, Object bean) {
+    public static @Nullable PropertiesDefinition of(ConfigurableApplicationContext context, String beanName, Object bean) {
         ConfigurationPropertiesBean bound = ConfigurationPropertiesBean.get(context, bean, beanName);
         return bound == null
                 ? null
@@ -61,7 +61,7 @@ record PropertiesDefinition(
      *
      * @throws IllegalArgumentException if it has no {@code @ConfigurationProperties}
      */
-    static PropertiesDefinition of(ConfigurableApplicationContext context, Class<?> type) {
+    public static PropertiesDefinition of(ConfigurableApplicationContext context, Class<?> type) {
         MergedAnnotations annotations = MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY);
         ConfigurationProperties properties = annotations
                 .get(ConfigurationProperties.class)
@@ -81,7 +81,7 @@ record PropertiesDefinition(
 
     /** Returns an instance with its defaults, or null if its constructor binds it. Runs code of the application. */
     @Nullable
-    Object instantiate() {
+    public Object instantiate() {
         if (isConstructorBound) {
             return null;
         }
@@ -111,7 +111,7 @@ record PropertiesDefinition(
     }
 
     /** Whether the start called {@code @PostConstruct} or the like, which may check the values or compute from them. */
-    boolean hasInitMethod() {
+    public boolean hasInitMethod() {
         return InitializingBean.class.isAssignableFrom(type)
                 || (context.getBeanFactory().getMergedBeanDefinition(beanName) instanceof RootBeanDefinition definition
                         && !definition.getExternallyManagedInitMethods().isEmpty());
@@ -123,7 +123,7 @@ record PropertiesDefinition(
      * @param blank from {@link #instantiate}
      * @throws RuntimeException if a property is missing or invalid
      */
-    Object bind(@Nullable Object blank) {
+    public Object bind(@Nullable Object blank) {
         AutowireCapableBeanFactory beans = context.getBeanFactory();
         if (blank == null) {
             return ConstructorBound.from(beans, beanName, type);

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.rebind;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,7 +20,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * @param failures gets each property whose setter threw; the others are copied nevertheless
  * @param stuck gets each removed property that could not be given its default
  */
-record PropertyCopier(
+public record PropertyCopier(
         BiConsumer<ConfigurationPropertyName, RuntimeException> failures, Consumer<ConfigurationPropertyName> stuck) {
 
     /**
@@ -29,10 +29,10 @@ record PropertyCopier(
      * @param fresh what the fresh instance has there: its default if nothing is bound now
      * @param live what the application has there
      */
-    record Change<T>(BoundValue old, BoundValue next, T fresh, T live) {}
+    public record Change<T>(BoundValue old, BoundValue next, T fresh, T live) {}
 
     /** Copies the properties of a bean. Afterwards the new binding describes what the live one has. */
-    void copy(Change<Object> bean) {
+    public void copy(Change<Object> bean) {
         if (Values.isContainer(bean.live())) { // a properties class may be a map itself
             Values.replaceContents(bean.live(), merge(bean));
             return;

@@ -1,6 +1,6 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.rebind;
 
-import dev.confab.spring.TrialBinding.Owner;
+import dev.confab.internal.spring.rebind.TrialBinding.Owner;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;

@@ -1,5 +1,7 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.rebind;
 
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.ConfabPropertySource;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Collection;

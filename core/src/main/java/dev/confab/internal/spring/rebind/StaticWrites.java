@@ -1,6 +1,6 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.rebind;
 
-import dev.confab.spring.ObjectState.Saved;
+import dev.confab.internal.spring.rebind.ObjectState.Saved;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.rebind;
 
+import dev.confab.internal.spring.source.ChangedProperties;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -16,7 +17,7 @@ import org.springframework.util.ReflectionUtils;
  * Binds and validates a new instance with the present properties. Setters may reach beyond that instance: to static fields, or to a default
  * object that all instances share. So a trial that fails is undone. Used once, on one thread.
  */
-final class TrialBinding {
+public final class TrialBinding {
 
     private static final ThreadLocal<TrialBinding> STARTING = new ThreadLocal<>();
 
@@ -43,7 +44,7 @@ final class TrialBinding {
      * @param changed all that changed since then
      * @param bean the instance that stays in use; null if the new one takes the place of the previous one
      */
-    TrialBinding(
+    public TrialBinding(
             PropertiesDefinition definition, BoundValue previous, ChangedProperties changed, @Nullable Object bean) {
         this.definition = definition;
         this.previous = previous;
@@ -64,7 +65,7 @@ final class TrialBinding {
      *
      * @throws RuntimeException if a property is missing or invalid
      */
-    BoundValue run() {
+    public BoundValue run() {
         ObjectState statics = ObjectState.ofStatics(definition.type());
         remember(statics);
         try {
@@ -89,7 +90,7 @@ final class TrialBinding {
      *
      * @throws RuntimeException if a property is missing or invalid
      */
-    static void check(PropertiesDefinition definition, ChangedProperties changed) {
+    public static void check(PropertiesDefinition definition, ChangedProperties changed) {
         TrialBinding trial = new TrialBinding(definition, BoundValue.NONE, changed, null);
         trial.run();
         trial.undo();

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.rebind;
 
 import java.util.ArrayList;
 import java.util.Collection;

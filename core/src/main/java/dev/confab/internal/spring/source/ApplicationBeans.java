@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.local.BeanContainer;
@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
 /** What a node knows of the beans of one Spring Boot application. Thread-safe. */
-final class ApplicationBeans implements BeanContainer {
+public final class ApplicationBeans implements BeanContainer {
 
     /** An update that takes longer counts as rejected, and the node goes on without it. */
     static final Duration UPDATE_MAX = Duration.ofSeconds(8);
@@ -39,9 +39,9 @@ final class ApplicationBeans implements BeanContainer {
     private volatile boolean isAcceptingTraffic;
 
     /** One application context after a change. Immutable. */
-    record Context(List<PropertyReader> readers, PropertySnapshot properties, List<PendingRestart> restarts) {}
+    public record Context(List<PropertyReader> readers, PropertySnapshot properties, List<PendingRestart> restarts) {}
 
-    ApplicationBeans(Node node, List<String> namespaces) {
+    public ApplicationBeans(Node node, List<String> namespaces) {
         this.node = node;
         this.view = node.reads().views().of(new Layers(List.of(), namespaces));
         this.registration = node.reads().beans().add(this);
@@ -79,7 +79,7 @@ final class ApplicationBeans implements BeanContainer {
             return key -> false;
         }
         return contexts.values().stream()
-                .map(context -> ContextReads.reaches(context.readers().stream(), context.properties()))
+                .map(context -> PropertyReader.reaches(context.readers().stream(), context.properties()))
                 .reduce(key -> false, Predicate::or)
                 .and(key -> !values.isHidden(namespace, key));
     }
@@ -92,23 +92,23 @@ final class ApplicationBeans implements BeanContainer {
     }
 
     /** The present values of the application's layers. */
-    LayeredValues values() {
+    public LayeredValues values() {
         return view.present();
     }
 
-    void setStarted(boolean now) {
+    public void setStarted(boolean now) {
         isStarted = now;
     }
 
-    void setAcceptingTraffic(boolean now) {
+    public void setAcceptingTraffic(boolean now) {
         isAcceptingTraffic = now;
     }
 
-    void put(Object context, Context state) {
+    public void put(Object context, Context state) {
         contexts.put(context, state);
     }
 
-    void remove(Object context) {
+    public void remove(Object context) {
         contexts.remove(context);
     }
 
@@ -145,12 +145,12 @@ final class ApplicationBeans implements BeanContainer {
     }
 
     /** Reports a fault to the rollouts that give this application a candidate for one of these keys. */
-    void failRollouts(Collection<String> keys, String fault) {
+    public void failRollouts(Collection<String> keys, String fault) {
         node.reads().settings().beans().failRollouts(values(), keys, fault);
     }
 
     /** The node forgets this application. */
-    synchronized void close() {
+    public synchronized void close() {
         isClosed = true;
         List.copyOf(rejecting).forEach(owner -> onFailures(owner, values(), List.of()));
         registration.close();

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import dev.confab.sealing.SealedException;
 import java.util.List;
@@ -22,26 +22,26 @@ import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 
 /** Says why Spring could not bind a value. The value stays out of it: the messages of Spring's own exceptions quote it. */
-final class BindFailure {
+public final class BindFailure {
 
     /** Causes may form a cycle. */
     private static final int CAUSES_MAX = 1_000;
 
     private BindFailure() {}
 
-    static String reason(Throwable failure) {
+    public static String reason(Throwable failure) {
         SealedException sealed = cause(failure, SealedException.class);
         Throwable own = sealed != null ? sealed : cause(failure, SecretValueException.class);
         return own != null ? String.valueOf(own.getMessage()) : reason(failure, ObjectError::getDefaultMessage);
     }
 
     /** As {@link #reason}, if a secret was bound: the message of a constraint may quote the value, so its code stands in its place. */
-    static String reasonOfSecret(Throwable failure) {
+    public static String reasonOfSecret(Throwable failure) {
         return reason(failure, error -> "violates " + error.getCode());
     }
 
     /** The same, of a failure at that name that the binder has not wrapped yet. */
-    static String reasonOfSecret(ConfigurationPropertyName name, Bindable<?> target, Throwable failure) {
+    public static String reasonOfSecret(ConfigurationPropertyName name, Bindable<?> target, Throwable failure) {
         return failure instanceof BindValidationException ? reasonOfSecret(failure) : reason(name, target, failure);
     }
 
@@ -71,7 +71,7 @@ final class BindFailure {
     }
 
     /** The properties that are at fault; empty if that is not known. */
-    static Set<ConfigurationPropertyName> names(Throwable failure) {
+    public static Set<ConfigurationPropertyName> names(Throwable failure) {
         SecretValueException withheld = cause(failure, SecretValueException.class);
         if (withheld != null && !withheld.names().isEmpty()) {
             return withheld.names();
@@ -90,13 +90,13 @@ final class BindFailure {
     }
 
     /** The failure and its causes, the outermost first. */
-    static List<Throwable> chain(Throwable failure) {
+    public static List<Throwable> chain(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MAX)
                 .toList();
     }
 
-    static <T extends Throwable> @Nullable T cause(Throwable failure, Class<T> type) {
+    public static <T extends Throwable> @Nullable T cause(Throwable failure, Class<T> type) {
         return chain(failure).stream()
                 .filter(type::isInstance)
                 .map(type::cast)

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import java.beans.Introspector;
 import java.lang.reflect.Constructor;
@@ -23,7 +23,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** The properties that a {@code @ConfigurationProperties} type has, whether they are set or not. Thread-safe. */
-final class BoundNames implements PropertyReader {
+public final class BoundNames implements PropertyReader {
 
     private static final ResolvableType ANY = ResolvableType.forClass(Object.class);
 
@@ -33,17 +33,17 @@ final class BoundNames implements PropertyReader {
     private final Map<ResolvableType, Map<ConfigurationPropertyName, ResolvableType>> members =
             new ConcurrentHashMap<>();
 
-    BoundNames(ConfigurationProperties annotation, Class<?> type) {
+    public BoundNames(ConfigurationProperties annotation, Class<?> type) {
         this.annotation = annotation;
         this.prefix = ChangedProperties.nameOf(annotation.prefix());
         this.type = type;
     }
 
-    ConfigurationPropertyName prefix() {
+    public ConfigurationPropertyName prefix() {
         return prefix;
     }
 
-    Class<?> type() {
+    public Class<?> type() {
         return type;
     }
 
@@ -58,7 +58,7 @@ final class BoundNames implements PropertyReader {
     }
 
     /** Whether a start fails if that property is not a text that Spring converts to its type: a number, a flag or a constant. */
-    boolean isPlain(ConfigurationPropertyName name) {
+    public boolean isPlain(ConfigurationPropertyName name) {
         ResolvableType found = typeOf(name);
         return found != null
                 && !annotation.ignoreInvalidFields()
@@ -67,7 +67,7 @@ final class BoundNames implements PropertyReader {
 
     /** Returns null if it has no such property. */
     @Nullable
-    ResolvableType typeOf(ConfigurationPropertyName name) {
+    public ResolvableType typeOf(ConfigurationPropertyName name) {
         if (!prefix.isAncestorOf(name)) {
             return null;
         }

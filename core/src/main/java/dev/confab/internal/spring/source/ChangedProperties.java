@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import java.util.Collection;
 import java.util.Collections;
@@ -13,7 +13,7 @@ import org.springframework.core.env.PropertySources;
  * Which properties have another value: those that changed, and those of all sources that refer to one of them with a placeholder. Names
  * are compared as Spring Boot does, so {@code max-size} is {@code maxSize}. Immutable.
  */
-final class ChangedProperties {
+public final class ChangedProperties {
 
     private final Set<String> keys;
     private final Set<ConfigurationPropertyName> names;
@@ -33,11 +33,11 @@ final class ChangedProperties {
     }
 
     /** @param sources all that the application reads, the changed ones among them */
-    static ChangedProperties of(Collection<String> changed, PropertySources sources) {
+    public static ChangedProperties of(Collection<String> changed, PropertySources sources) {
         return of(changed, new PropertySnapshot(sources));
     }
 
-    static ChangedProperties of(Collection<String> changed, PropertySnapshot snapshot) {
+    public static ChangedProperties of(Collection<String> changed, PropertySnapshot snapshot) {
         return new ChangedProperties(
                 Set.copyOf(changed),
                 snapshot.withReferrers(
@@ -46,36 +46,36 @@ final class ChangedProperties {
     }
 
     /** These and earlier ones. */
-    ChangedProperties and(ChangedProperties earlier) {
+    public ChangedProperties and(ChangedProperties earlier) {
         return new ChangedProperties(union(keys, earlier.keys), union(names, earlier.names), snapshot);
     }
 
     /** The properties after the change. */
-    PropertySnapshot snapshot() {
+    public PropertySnapshot snapshot() {
         return snapshot;
     }
 
     /** The changed keys, spelled as in the layers, that pass the test each on its own. */
-    Set<String> keysThat(Predicate<ChangedProperties> test) {
+    public Set<String> keysThat(Predicate<ChangedProperties> test) {
         return keys.stream().filter(key -> test.test(of(Set.of(key), snapshot))).collect(Collectors.toSet());
     }
 
     /** Whether that property changed, or one below it. */
-    boolean isTouched(ConfigurationPropertyName name) {
+    public boolean isTouched(ConfigurationPropertyName name) {
         return names.contains(name) || parents.contains(name);
     }
 
     /** Whether that property itself changed, as one text. */
-    boolean contains(ConfigurationPropertyName name) {
+    public boolean contains(ConfigurationPropertyName name) {
         return names.contains(name);
     }
 
-    Set<ConfigurationPropertyName> names() {
+    public Set<ConfigurationPropertyName> names() {
         return Collections.unmodifiableSet(names);
     }
 
     /** Whether a placeholder in the text refers to a changed property. */
-    boolean isMentionedIn(String text) {
+    public boolean isMentionedIn(String text) {
         return snapshot.namesIn(text).stream().anyMatch(names::contains);
     }
 
@@ -85,7 +85,7 @@ final class ChangedProperties {
         return String.join(", ", names.stream().map(Object::toString).sorted().toList());
     }
 
-    static ConfigurationPropertyName nameOf(String name) {
+    public static ConfigurationPropertyName nameOf(String name) {
         try {
             return ConfigurationPropertyName.adapt(name, '.');
         } catch (RuntimeException e) { // no name of a property: Boot does not bind it either

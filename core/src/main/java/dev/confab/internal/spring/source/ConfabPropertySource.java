@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import dev.confab.LayeredMap;
 import dev.confab.internal.replica.LayeredValues;
@@ -25,13 +25,14 @@ import org.springframework.boot.origin.OriginLookup;
 import org.springframework.core.env.EnumerablePropertySource;
 
 /** The layers of a node as properties. Reads them directly, so each look-up has the present value. Thread-safe. */
-final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
+public final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
         implements OriginLookup<String>, PropertyChanges, AutoCloseable {
 
     /** Its name in the environment. */
-    static final String NAME = "confab";
+    public static final String NAME = "confab";
+    public static final String BEAN = "confabPropertyChanges";
 
-    private static final Log LOG = Log.of(ConfabPropertySource.class);
+    private static final Log LOG = SpringLog.of(ConfabPropertySource.class);
 
     private final List<Consumer<Set<String>>> listeners = new CopyOnWriteArrayList<>();
 
@@ -68,7 +69,7 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
         }
     }
 
-    ConfabPropertySource(LayeredMap layers, ApplicationBeans beans) {
+    public ConfabPropertySource(LayeredMap layers, ApplicationBeans beans) {
         super(NAME, layers);
         this.beans = beans;
         this.start = new AtomicReference<>(beans.values());
@@ -77,12 +78,12 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
         SecretProperties.warnOfSyntax(beans.values(), Arrays.asList(listed.array));
     }
 
-    ApplicationBeans beans() {
+    public ApplicationBeans beans() {
         return beans;
     }
 
     /** The values that a starting context has read first: those at the start of the application, and for a later context the present ones. */
-    LayeredValues takeStart() {
+    public LayeredValues takeStart() {
         return Objects.requireNonNullElseGet(start.getAndSet(null), beans::values);
     }
 
@@ -124,7 +125,7 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
     }
 
     /** Runs that action while the calling thread reads those values. */
-    <T> T at(LayeredValues values, Supplier<T> action) {
+    public <T> T at(LayeredValues values, Supplier<T> action) {
         Revision outer = pinned.get();
         pinned.set(new Revision(values, presentNames().of(values)));
         try {
@@ -149,7 +150,7 @@ final class ConfabPropertySource extends EnumerablePropertySource<LayeredMap>
     }
 
     /** What the calling thread reads. */
-    LayeredValues values() {
+    public LayeredValues values() {
         Revision revision = pinned.get();
         return revision == null ? beans.values() : revision.values();
     }

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import dev.confab.Explanation.Held;
 import dev.confab.Explanation.Written;

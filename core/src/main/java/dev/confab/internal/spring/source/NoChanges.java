@@ -1,11 +1,11 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** The properties of an application without a node. */
-final class NoChanges implements PropertyChanges {
+public final class NoChanges implements PropertyChanges {
 
     @Override
     public void listen(Consumer<Set<String>> listener) {}

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import dev.confab.internal.settings.BeanRejections.Failure;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * Tells which properties changed, and holds the property source at one revision while beans are bound. A bean of each application
  * context with a node. Thread-safe.
  */
-interface PropertyChanges {
+public interface PropertyChanges {
 
     /**
      * Calls that listener with the names of the properties that got another value, a new one or none, in the spelling of the layers. One

@@ -1,11 +1,25 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /** Something of a bean that reads properties, as far as its declaration shows. Immutable; runs no code of the application. */
-interface PropertyReader {
+public interface PropertyReader {
+
+    /** Returns a test of whether a change of a key of Confab reaches one of these readers. */
+    static Predicate<String> reaches(Stream<PropertyReader> readers, PropertySnapshot properties) {
+        List<Predicate<ConfigurationPropertyName>> tests =
+                readers.distinct().map(reader -> reader.reads(properties)).toList();
+        return key -> {
+            ConfigurationPropertyName name = ChangedProperties.nameOf(key);
+            return !properties.isHidden(name)
+                    && properties.withReferrers(List.of(name)).stream()
+                            .anyMatch(reached -> tests.stream().anyMatch(test -> test.test(reached)));
+        };
+    }
 
     /** Returns a test of whether it reads a property itself, not by way of a placeholder in another. */
     Predicate<ConfigurationPropertyName> reads(PropertySnapshot properties);

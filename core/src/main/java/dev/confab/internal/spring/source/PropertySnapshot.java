@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -24,7 +24,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * The properties of all sources at one moment, and which of them refer to which. Sources may run code of the application, so they are read
  * once, here; a property that throws is left to the bean that reads it. Immutable.
  */
-final class PropertySnapshot {
+public final class PropertySnapshot {
 
     /** The name of a placeholder, and what ends it; another placeholder if the name has yet to be put together. */
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:$}]*)(.?)");
@@ -41,7 +41,7 @@ final class PropertySnapshot {
     /** The names below a list, in the first source that has it: Spring Boot takes a list from one source only. */
     private record Elements(String source, Set<ConfigurationPropertyName> names) {}
 
-    PropertySnapshot(PropertySources sources) {
+    public PropertySnapshot(PropertySources sources) {
         Map<ConfigurationPropertyName, String> referring = new HashMap<>();
         Set<String> seen = new HashSet<>();
         boolean isAbove = sources.contains(ConfabPropertySource.NAME);
@@ -105,12 +105,12 @@ final class PropertySnapshot {
     }
 
     /** The keys that Confab supplies. */
-    Set<String> keys() {
+    public Set<String> keys() {
         return ofConfab.keySet();
     }
 
     /** The keys of Confab that came, went or have another value than in that one. */
-    Set<String> keysChangedSince(PropertySnapshot before) {
+    public Set<String> keysChangedSince(PropertySnapshot before) {
         return Stream.concat(keys().stream(), before.keys().stream())
                 .filter(key -> !Objects.equals(ofConfab.get(key), before.ofConfab.get(key)))
                 .collect(Collectors.toSet());
@@ -123,7 +123,7 @@ final class PropertySnapshot {
     }
 
     /** Whether that property has a value, or one below it has. */
-    boolean has(ConfigurationPropertyName name) {
+    public boolean has(ConfigurationPropertyName name) {
         return text(name) != null || texts.keySet().stream().anyMatch(name::isAncestorOf);
     }
 
@@ -169,7 +169,7 @@ final class PropertySnapshot {
 
     /** The value of that property with its placeholders resolved; null if it has none. */
     @Nullable
-    String value(ConfigurationPropertyName name) {
+    public String value(ConfigurationPropertyName name) {
         String text = text(name);
         return text == null ? null : resolve(text);
     }

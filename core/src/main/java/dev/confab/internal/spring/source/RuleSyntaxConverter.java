@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import dev.confab.internal.schema.Durations;
 import dev.confab.internal.schema.Sizes;
@@ -22,7 +22,7 @@ import org.springframework.util.unit.DataSize;
  * Reads the durations and sizes that rules admit and Spring does not know, such as {@code 1m30s} and {@code 10MiB}. The service that it is added
  * to is asked first, so what that reads keeps its meaning. Thread-safe.
  */
-record RuleSyntaxConverter(ConversionService service) implements ConditionalGenericConverter {
+public record RuleSyntaxConverter(ConversionService service) implements ConditionalGenericConverter {
 
     private static final BigDecimal NANOS_PER_SECOND = BigDecimal.valueOf(1_000_000_000L);
     private static final BigDecimal BYTES_MAX = BigDecimal.valueOf(Long.MAX_VALUE);

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import dev.confab.sealing.SealedException;
 import org.jspecify.annotations.Nullable;
@@ -14,12 +14,12 @@ import org.springframework.core.convert.ConversionException;
  * Keeps secrets out of the failures of a {@code @ConfigurationProperties} binding, and fails it on a value that cannot be decrypted, even
  * with {@code ignoreInvalidFields}. Confined to one binding.
  */
-final class SecretBindHandler extends AbstractBindHandler {
+public final class SecretBindHandler extends AbstractBindHandler {
 
     private final SecretProperties secrets;
     private @Nullable String bound; // a secret that constructors, setters and validators may have by now
 
-    SecretBindHandler(BindHandler parent, SecretProperties secrets) {
+    public SecretBindHandler(BindHandler parent, SecretProperties secrets) {
         super(parent);
         this.secrets = secrets;
     }

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.settings.BeanRejections;
@@ -20,18 +20,18 @@ import org.springframework.core.env.PropertySource;
  * Finds the sealed value behind a property of any source, also through placeholders. Each method returns its key and namespace, for a
  * message. Thread-safe.
  */
-final class SecretProperties {
+public final class SecretProperties {
 
     /** What Spring changes without an error: an expression, an escape, a placeholder with a default. */
     private static final Pattern REWRITTEN = Pattern.compile("#\\{|\\\\\\$\\{|\\$\\{[^$}:]*+:");
 
-    private static final Log LOG = Log.of(SecretProperties.class);
+    private static final Log LOG = SpringLog.of(SecretProperties.class);
 
     private final ConfigurableEnvironment environment;
     private final @Nullable ConfabPropertySource source;
 
     /** @param source if it is not a {@link ConfabPropertySource}, there are no secrets */
-    SecretProperties(ConfigurableEnvironment environment, @Nullable Object source) {
+    public SecretProperties(ConfigurableEnvironment environment, @Nullable Object source) {
         this.environment = environment;
         this.source = source instanceof ConfabPropertySource own ? own : null;
     }
@@ -60,7 +60,7 @@ final class SecretProperties {
                 .findFirst();
     }
 
-    Optional<String> in(@Nullable ConfigurationProperty property) {
+    public Optional<String> in(@Nullable ConfigurationProperty property) {
         if (property == null || !isAnySealed()) {
             return Optional.empty();
         }
@@ -72,7 +72,7 @@ final class SecretProperties {
     }
 
     /** Behind the placeholders of that value. */
-    Optional<String> behind(@Nullable Object value) {
+    public Optional<String> behind(@Nullable Object value) {
         if (!(value instanceof String text) || !text.contains("${") || !isAnySealed()) {
             return Optional.empty();
         }
@@ -89,7 +89,7 @@ final class SecretProperties {
     }
 
     /** Of the property that Spring resolves that name to. */
-    Optional<String> of(String name) {
+    public Optional<String> of(String name) {
         return behind("${" + name + "}");
     }
 
@@ -108,7 +108,7 @@ final class SecretProperties {
     }
 
     /** Whether the application has a sealed layer. */
-    boolean isAnySealed() {
+    public boolean isAnySealed() {
         return source != null && values().hasSealedLayer();
     }
 

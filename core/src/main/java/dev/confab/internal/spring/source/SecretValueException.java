@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import dev.confab.internal.seal.WithheldException;
 import java.util.Set;
@@ -6,7 +6,7 @@ import org.springframework.beans.FatalBeanException;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /** Takes the place of a failure to bind or inject a sealed value. The messages of Spring, converters and validators quote the value. */
-final class SecretValueException extends FatalBeanException {
+public final class SecretValueException extends FatalBeanException {
 
     private static final long serialVersionUID = 1L;
 
@@ -16,7 +16,7 @@ final class SecretValueException extends FatalBeanException {
      * @param reason what was expected, without any message of the original
      * @param secret key and namespace of the sealed value
      */
-    SecretValueException(Throwable original, String reason, String secret) {
+    public SecretValueException(Throwable original, String reason, String secret) {
         super(WithheldException.reason(reason, secret), WithheldException.of(original));
         this.names = BindFailure.names(original);
     }

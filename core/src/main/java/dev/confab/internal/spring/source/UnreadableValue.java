@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.sealing.SealedException;

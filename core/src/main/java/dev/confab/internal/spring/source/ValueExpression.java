@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import java.util.Set;
 import java.util.function.Predicate;
@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /** The text of a {@code @Value} or of another annotation, with placeholders, expressions, or both. Immutable. */
-record ValueExpression(String text) implements PropertyReader {
+public record ValueExpression(String text) implements PropertyReader {
 
     /** As in {@code environment['k']} and {@code environment.getProperty('k', 'default')}. */
     private static final Pattern LOOKUP =
@@ -42,12 +42,12 @@ record ValueExpression(String text) implements PropertyReader {
                 || (lookups(now).anyMatch(name::equals) && PropertyReader.super.differs(name, before, now));
     }
 
-    boolean hasCode(PropertySnapshot properties) {
+    public boolean hasCode(PropertySnapshot properties) {
         return !code(properties).isEmpty();
     }
 
     /** The names in it that may be those of beans, as in {@code #{@app.size}} and {@code #{app.size}}. */
-    Set<String> beanNames(PropertySnapshot properties) {
+    public Set<String> beanNames(PropertySnapshot properties) {
         return ROOT.matcher(code(properties))
                 .results()
                 .flatMap(found -> Stream.ofNullable(found.group(1) != null ? found.group(1) : found.group(2)))
@@ -59,7 +59,7 @@ record ValueExpression(String text) implements PropertyReader {
     }
 
     /** The names that an expression looks up in the environment. */
-    static Stream<String> lookupsIn(String code) {
+    public static Stream<String> lookupsIn(String code) {
         return LOOKUP.matcher(code).results().map(found -> found.group(1));
     }
 

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.start;
 
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -6,20 +6,20 @@ import org.springframework.boot.SpringBootVersion;
 import org.springframework.util.ClassUtils;
 
 /** Checks the version of Spring Boot before anything calls a method that an older one lacks. */
-final class BootVersion {
+public final class BootVersion {
 
     private static final Pattern TOO_OLD = Pattern.compile("([12]|3\\.[012])\\..*");
 
     private BootVersion() {}
 
     /** False also for Spring without Boot. */
-    static boolean isSupported() {
+    public static boolean isSupported() {
         return ClassUtils.isPresent("org.springframework.boot.SpringBootVersion", BootVersion.class.getClassLoader())
                 && isSupported(SpringBootVersion.getVersion());
     }
 
     /** The version can be null only before Spring Boot 3. */
-    static boolean isSupported(@Nullable String version) {
+    public static boolean isSupported(@Nullable String version) {
         return version != null && !TOO_OLD.matcher(version).matches();
     }
 

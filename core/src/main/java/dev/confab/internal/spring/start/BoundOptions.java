@@ -1,8 +1,9 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.start;
 
 import dev.confab.internal.json.RecordShape;
 import dev.confab.internal.options.OptionSource;
 import dev.confab.internal.options.OptionTable;
+import dev.confab.internal.spring.source.BindFailure;
 import dev.confab.settings.ByteSize;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

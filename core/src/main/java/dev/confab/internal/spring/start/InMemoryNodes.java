@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.start;
 
 import dev.confab.Confab;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.ResourceUtils;
 
 /** Starts the node in memory of an application, with the values that {@code confab.initial-values} names. */
-final class InMemoryNodes {
+public final class InMemoryNodes {
 
     static final String INITIAL_VALUES = "confab.initial-values";
 
@@ -33,7 +33,7 @@ final class InMemoryNodes {
     }
 
     /** Returns all that decides whether there is a node in memory, and what the application reads there. */
-    static List<String> settings(Environment environment) {
+    public static List<String> settings(Environment environment) {
         Binder properties = Binder.get(environment);
         return Stream.concat(
                         Stream.of("confab.namespace", "confab.enabled", "confab.in-memory", INITIAL_VALUES)
@@ -43,7 +43,7 @@ final class InMemoryNodes {
     }
 
     /** Returns the parent's node if it is in memory and has the same initial values: a hierarchy shares it as it would a real one. */
-    static @Nullable Confab inherited(Environment environment, @Nullable ApplicationContext parent) {
+    public static @Nullable Confab inherited(Environment environment, @Nullable ApplicationContext parent) {
         return parent instanceof ConfigurableApplicationContext above
                         && above.getBeanFactory().getSingleton(RunningNode.NODE_BEAN) instanceof RunningNode node
                         && node.mode() == NodeMode.IN_MEMORY

@@ -1,5 +1,6 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.start;
 
+import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.text.Log;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.aot.AbstractAotProcessor;
@@ -8,7 +9,7 @@ import org.springframework.core.SpringProperties;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Which node an application gets. A test or a build reaches a cluster only if it asks to. */
-enum NodeMode {
+public enum NodeMode {
     NONE,
     /** In memory and without initial values, which would decide the conditions of the application that is being built. */
     EMPTY,
@@ -16,7 +17,7 @@ enum NodeMode {
     REAL;
 
     /** Throws an {@link IllegalStateException} if the application asks for a node and cannot have one. */
-    static NodeMode of(ConfigurableEnvironment environment) {
+    public static NodeMode of(ConfigurableEnvironment environment) {
         Binder properties = Binder.get(environment);
         if (!environment.containsProperty("confab.namespace")
                 || !properties.bind("confab.enabled", Boolean.class).orElse(true)
@@ -36,7 +37,7 @@ enum NodeMode {
         return isInMemory ? IN_MEMORY : REAL;
     }
 
-    static boolean isProcessingAheadOfTime() {
+    public static boolean isProcessingAheadOfTime() {
         return Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING);
     }
 
@@ -47,7 +48,7 @@ enum NodeMode {
                             + " would have the identity of one node; use class data sharing with spring.context.exit=onRefresh"
                             + " instead, or run without Confab with confab.enabled=false");
         }
-        Log.of(NodeMode.class)
+        SpringLog.of(NodeMode.class)
                 .warn(
                         "processes that are restored from this checkpoint keep the node in memory, and never join a cluster");
     }

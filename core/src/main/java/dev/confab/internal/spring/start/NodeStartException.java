@@ -1,7 +1,7 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.start;
 
 /** The node of an application did not start; the message says why. */
-final class NodeStartException extends RuntimeException {
+public final class NodeStartException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 

@@ -1,9 +1,10 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.start;
 
 import dev.confab.ConfabOptions;
 import dev.confab.internal.options.OptionTable;
+import dev.confab.internal.spring.source.SpringLog;
+import dev.confab.internal.spring.start.SharedNodes.Identity;
 import dev.confab.internal.text.Log;
-import dev.confab.spring.SharedNodes.Identity;
 import java.util.List;
 import java.util.Set;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -15,7 +16,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  */
 final class OptionProperties {
 
-    private static final Log LOG = Log.of(OptionProperties.class);
+    private static final Log LOG = SpringLog.of(OptionProperties.class);
 
     private final BoundOptions source;
     private final ConfabOptions.Builder options = ConfabOptions.builder();

@@ -1,5 +1,6 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.start;
 
+import dev.confab.internal.spring.source.ApplicationBeans;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
@@ -8,14 +9,14 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.SmartApplicationListener;
 
 /** Passes the readiness state of an application on to its node. It also receives the events of child contexts. Thread-safe. */
-final class ReadinessListener implements SmartApplicationListener {
+public final class ReadinessListener implements SmartApplicationListener {
 
     private final ApplicationContext context;
     private final ApplicationBeans beans;
     private boolean hasAccepted;
     private boolean isClosing;
 
-    ReadinessListener(ApplicationContext context, ApplicationBeans beans) {
+    public ReadinessListener(ApplicationContext context, ApplicationBeans beans) {
         this.context = context;
         this.beans = beans;
     }

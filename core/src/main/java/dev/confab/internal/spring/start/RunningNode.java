@@ -1,9 +1,12 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.start;
 
 import dev.confab.Confab;
 import dev.confab.LayeredMap;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.spring.source.ApplicationBeans;
+import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.text.Log;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -21,9 +24,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.StandardEnvironment;
 
 /** An application's hold on its node, and what it reads there. Thread-safe. */
-final class RunningNode {
+public final class RunningNode {
 
-    static final String CONFAB_BEAN = "confab";
+    public static final String CONFAB_BEAN = "confab";
     static final String NODE_BEAN = "confabRunningNode";
 
     /** After that the log says what the node waits for, and a bundle is good enough. */
@@ -31,7 +34,7 @@ final class RunningNode {
 
     private static final Duration READY_WITHIN = Duration.ofMinutes(1);
     private static final Duration LOG_PAUSE = Duration.ofSeconds(30);
-    private static final Log LOG = Log.of(RunningNode.class);
+    private static final Log LOG = SpringLog.of(RunningNode.class);
 
     private final NodeMode mode;
     private final Confab confab;
@@ -54,7 +57,7 @@ final class RunningNode {
      * @return null if the application is to have no node
      * @throws NodeStartException if that does not work, or not in time
      */
-    static @Nullable RunningNode start(ConfigurableEnvironment environment, @Nullable ApplicationContext parent) {
+    public static @Nullable RunningNode start(ConfigurableEnvironment environment, @Nullable ApplicationContext parent) {
         try {
             NodeMode mode = NodeMode.of(environment);
             if (mode == NodeMode.NONE) {
@@ -163,15 +166,15 @@ final class RunningNode {
     }
 
     /** Registered before all beans, so destroyed after them: they can use the node until their end. */
-    void addTo(ConfigurableApplicationContext context, DisposableBean onDestroy) {
+    public void addTo(ConfigurableApplicationContext context, DisposableBean onDestroy) {
         DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
         beans.registerSingleton(CONFAB_BEAN, confab);
-        beans.registerSingleton("confabPropertyChanges", properties);
+        beans.registerSingleton(ConfabPropertySource.BEAN, properties);
         beans.registerSingleton(NODE_BEAN, this);
         beans.registerDisposableBean(NODE_BEAN, onDestroy);
     }
 
-    void onStarted(ConfigurableEnvironment environment) {
+    public void onStarted(ConfigurableEnvironment environment) {
         properties.beans().setStarted(true);
         if (TestContexts.isMarked(environment) && NodeMode.of(environment) != mode) {
             LOG.warn(
@@ -181,7 +184,7 @@ final class RunningNode {
     }
 
     /** Spring's error names a missing property, but not why the cluster's value is missing. */
-    void onFailure() {
+    public void onFailure() {
         properties.beans().setStarted(false);
         if (mode == NodeMode.IN_MEMORY && confab.namespaces().isEmpty()) {
             LOG.warn(
@@ -190,7 +193,7 @@ final class RunningNode {
         }
     }
 
-    NodeMode mode() {
+    public NodeMode mode() {
         return mode;
     }
 
@@ -198,12 +201,12 @@ final class RunningNode {
         return confab;
     }
 
-    ConfabPropertySource properties() {
+    public ConfabPropertySource properties() {
         return properties;
     }
 
     /** Closes the node if no other application has it. Idempotent. */
-    void close() {
+    public void close() {
         if (isClosed.compareAndSet(false, true)) {
             properties.close();
             release.run();

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.start;
 
 import java.util.function.Function;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -13,7 +13,7 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
  * Registers a bean if the running application has the bean that it is made from. Ahead-of-time processing would decide a
  * {@code @ConditionalOnBean} during the build, which does not know whether there will be a node.
  */
-record RuntimeBeanRegistrar<R, T>(String name, Class<T> type, Class<R> required, Function<R, T> factory)
+public record RuntimeBeanRegistrar<R, T>(String name, Class<T> type, Class<R> required, Function<R, T> factory)
         implements BeanDefinitionRegistryPostProcessor {
 
     @Override

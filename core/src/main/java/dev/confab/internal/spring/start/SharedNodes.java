@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.start;
 
 import dev.confab.Confab;
 import java.util.HashMap;
@@ -8,12 +8,12 @@ import java.util.function.Supplier;
 /**
  * The nodes of this JVM: one for each identity, started for the first application that needs it and closed with the last. Thread-safe.
  */
-final class SharedNodes {
+public final class SharedNodes {
 
     private static final Map<Identity, SharedNode> NODES = new HashMap<>();
 
     /** What is unique: a cluster has one node of a name. */
-    record Identity(String cluster, String node) {}
+    public record Identity(String cluster, String node) {}
 
     private static final class SharedNode {
         private final Confab confab;
@@ -32,7 +32,7 @@ final class SharedNodes {
     private SharedNodes() {}
 
     /** Returns the node of that identity, started if there is none. Follow each call by one of {@link #release}. */
-    static Confab acquire(Identity identity, boolean closesOnShutdown, Supplier<Confab> start) {
+    public static Confab acquire(Identity identity, boolean closesOnShutdown, Supplier<Confab> start) {
         synchronized (NODES) {
             SharedNode node = NODES.computeIfAbsent(identity, missing -> new SharedNode(start.get(), closesOnShutdown));
             node.users++;
@@ -41,7 +41,7 @@ final class SharedNodes {
     }
 
     /** Closes the node unless others use it. */
-    static void release(Identity identity) {
+    public static void release(Identity identity) {
         synchronized (NODES) {
             SharedNode node = NODES.get(identity);
             if (node != null && --node.users == 0) {

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.start;
 
 import dev.confab.Confab;
 import dev.confab.internal.node.NodeAccess;

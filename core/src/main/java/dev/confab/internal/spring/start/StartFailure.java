@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.start;
 
 import dev.confab.Confab;
 import dev.confab.Explanation.Written;
@@ -6,6 +6,13 @@ import dev.confab.history.AuditEntry;
 import dev.confab.history.HistoryRange;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.settings.BeanRejections;
+import dev.confab.internal.spring.source.BindFailure;
+import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.PropertyReader;
+import dev.confab.internal.spring.source.PropertySnapshot;
+import dev.confab.internal.spring.source.SpringLog;
+import dev.confab.internal.spring.update.ContextReads;
+import dev.confab.internal.spring.update.ValuePoint;
 import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.internal.text.Log;
 import java.time.Duration;
@@ -24,11 +31,11 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Says which values of Confab a start has failed on, and fails the rollouts that brought them. Used once. */
-final class StartFailure {
+public final class StartFailure {
 
     private static final int KEYS_MAX = 20;
     private static final Duration HISTORY_WAIT_MAX = Duration.ofSeconds(2);
-    private static final Log LOG = Log.of(StartFailure.class);
+    private static final Log LOG = SpringLog.of(StartFailure.class);
 
     private final Confab confab;
     private final ConfabPropertySource source;
@@ -39,7 +46,7 @@ final class StartFailure {
     private final Set<String> candidates = new HashSet<>();
     private Duration historyWait = HISTORY_WAIT_MAX;
 
-    StartFailure(RunningNode node, ConfigurableApplicationContext context, Throwable failure) {
+    public StartFailure(RunningNode node, ConfigurableApplicationContext context, Throwable failure) {
         this.confab = node.confab();
         this.source = node.properties();
         this.failure = failure;
@@ -54,7 +61,7 @@ final class StartFailure {
     }
 
     /** If Spring names no property, any candidate that the application binds may be the cause. */
-    void report() {
+    public void report() {
         List<PropertyReader> named = namedReaders();
         String reason = BindFailure.reason(failure);
         if (!named.isEmpty()) {
@@ -98,7 +105,7 @@ final class StartFailure {
     /** Candidates come first, since only the first keys are named. */
     private List<String> keysOf(Stream<PropertyReader> readers) {
         return keys.stream()
-                .filter(ContextReads.reaches(readers, properties))
+                .filter(PropertyReader.reaches(readers, properties))
                 .sorted(Comparator.comparing((String key) -> !candidates.contains(key))
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();

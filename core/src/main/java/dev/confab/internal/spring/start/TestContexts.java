@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.start;
 
 import java.util.Map;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -10,8 +10,8 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
-/** Recognizes and prepares the application contexts of Spring's test framework, without needing it on the class path. */
-final class TestContexts {
+/** Recognizes and marks the application contexts of Spring's test framework, without needing it on the class path. */
+public final class TestContexts {
 
     /** An empty property source, which the contexts below that of a test inherit. */
     private static final String MARK = "confabTest";
@@ -23,34 +23,23 @@ final class TestContexts {
     private TestContexts() {}
 
     /** Whether the application that the calling thread starts is that of a test, or below it. */
-    static boolean isTest(SpringApplication application, ConfigurableEnvironment environment) {
+    public static boolean isTest(SpringApplication application, ConfigurableEnvironment environment) {
         return isMarked(environment)
                 || isSpringBootTest(environment)
                 || StackWalker.getInstance().walk(frames -> frames.anyMatch(TestContexts::isLoadingContext))
                 || hasMarkedParent(application);
     }
 
-    static boolean isSpringBootTest(ConfigurableEnvironment environment) {
+    public static boolean isSpringBootTest(ConfigurableEnvironment environment) {
         return environment.containsProperty(SPRING_BOOT_TEST);
     }
 
-    static void mark(ConfigurableEnvironment environment) {
+    public static void mark(ConfigurableEnvironment environment) {
         environment.getPropertySources().addLast(new MapPropertySource(MARK, Map.of()));
     }
 
     static boolean isMarked(ConfigurableEnvironment environment) {
         return environment.getPropertySources().contains(MARK);
-    }
-
-    /** Marks the context and adds the live beans, which a slice leaves out like any auto-configuration that it does not list. */
-    static void prepare(ConfigurableApplicationContext context) {
-        mark(context.getEnvironment());
-        String name = LiveAutoConfiguration.class.getName();
-        if (BootVersion.isSupported()
-                && context.getBeanFactory() instanceof BeanDefinitionRegistry beans
-                && !beans.containsBeanDefinition(name)) {
-            beans.registerBeanDefinition(name, new RootBeanDefinition(LiveAutoConfiguration.class));
-        }
     }
 
     /** A test can replace its bootstrapper, its loader and its customizers, but every context is loaded through the cache. */

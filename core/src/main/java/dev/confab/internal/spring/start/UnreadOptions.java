@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.start;
 
 import java.util.List;
 import java.util.Set;

@@ -1,5 +1,8 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.source.BoundNames;
+import dev.confab.internal.spring.source.PropertyReader;
+import dev.confab.spring.Live;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;

@@ -1,5 +1,6 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.rebind.ObjectState;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.util.ArrayDeque;

@@ -1,6 +1,12 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
 import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.spring.rebind.PropertiesDefinition;
+import dev.confab.internal.spring.source.BoundNames;
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.PropertyReader;
+import dev.confab.internal.spring.source.PropertySnapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,9 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.source.PropertyReader;
+import dev.confab.internal.spring.source.PropertySnapshot;
+import dev.confab.internal.spring.source.SpringLog;
+import dev.confab.internal.spring.source.ValueExpression;
 import dev.confab.internal.text.Log;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
@@ -21,22 +25,22 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.util.ClassUtils;
 
 /** What the beans of one application context read from the properties, directly and through each other. Makes no bean. Thread-safe. */
-final class ContextReads {
+public final class ContextReads {
 
-    private static final Log LOG = Log.of(ContextReads.class);
+    private static final Log LOG = SpringLog.of(ContextReads.class);
     private static final BeanReads NOTHING = new BeanReads(Object.class, null);
 
     private final ConfigurableListableBeanFactory beans;
     private final @Nullable ContextReads parent;
     private final Map<String, BeanReads> byName = new ConcurrentHashMap<>();
 
-    ContextReads(ConfigurableListableBeanFactory beans, @Nullable ContextReads parent) {
+    public ContextReads(ConfigurableListableBeanFactory beans, @Nullable ContextReads parent) {
         this.beans = beans;
         this.parent = parent;
     }
 
     /** @param instance the singleton behind its proxies; null if there is none */
-    BeanReads inspect(String name, @Nullable Object instance) {
+    public BeanReads inspect(String name, @Nullable Object instance) {
         BeanReads reads = NOTHING;
         try {
             BeanDefinition definition = beans.getMergedBeanDefinition(name);
@@ -67,7 +71,7 @@ final class ContextReads {
         return Stream.concat(byName.values().stream(), parent == null ? Stream.empty() : parent.withParents());
     }
 
-    Stream<PropertyReader> all() {
+    public Stream<PropertyReader> all() {
         return byName.values().stream().flatMap(BeanReads::readers);
     }
 
@@ -87,25 +91,13 @@ final class ContextReads {
     }
 
     /** The readers of these beans and of all that they depend on. */
-    Stream<PropertyReader> behind(Set<String> names, PropertySnapshot properties) {
+    public Stream<PropertyReader> behind(Set<String> names, PropertySnapshot properties) {
         return withDependencies(names, properties).stream().map(this::of).flatMap(BeanReads::readers);
     }
 
     /** The expression, and the readers of the beans that it names. */
-    Stream<PropertyReader> behind(ValueExpression expression, PropertySnapshot properties) {
+    public Stream<PropertyReader> behind(ValueExpression expression, PropertySnapshot properties) {
         return Stream.concat(Stream.of(expression), behind(namedBy(expression, properties), properties));
-    }
-
-    /** Returns a test of whether a change of a key of Confab reaches one of these readers. */
-    static Predicate<String> reaches(Stream<PropertyReader> readers, PropertySnapshot properties) {
-        List<Predicate<ConfigurationPropertyName>> tests =
-                readers.distinct().map(reader -> reader.reads(properties)).toList();
-        return key -> {
-            ConfigurationPropertyName name = ChangedProperties.nameOf(key);
-            return !properties.isHidden(name)
-                    && properties.withReferrers(List.of(name)).stream()
-                            .anyMatch(reached -> tests.stream().anyMatch(test -> test.test(reached)));
-        };
     }
 
     private Set<String> withDependencies(Set<String> names, PropertySnapshot properties) {

@@ -1,5 +1,10 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.rebind.PropertiesDefinition;
+import dev.confab.internal.spring.source.BoundNames;
+import dev.confab.internal.spring.source.PropertyReader;
+import dev.confab.internal.spring.source.PropertySnapshot;
+import dev.confab.internal.spring.source.ValueExpression;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

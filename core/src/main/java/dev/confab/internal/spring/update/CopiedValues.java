@@ -1,5 +1,12 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.rebind.ObjectState;
+import dev.confab.internal.spring.source.BoundNames;
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.PropertyReader;
+import dev.confab.internal.spring.source.PropertySnapshot;
+import dev.confab.internal.spring.source.SpringLog;
+import dev.confab.internal.spring.source.ValueExpression;
 import dev.confab.internal.text.Log;
 import java.lang.reflect.Method;
 import java.util.Collections;
@@ -21,7 +28,7 @@ import org.springframework.core.env.PropertyResolver;
  */
 final class CopiedValues {
 
-    private static final Log LOG = Log.of(CopiedValues.class);
+    private static final Log LOG = SpringLog.of(CopiedValues.class);
 
     private final ConfigurableListableBeanFactory beans;
     private final ContextReads reads;

@@ -1,5 +1,6 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.source.ValueExpression;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

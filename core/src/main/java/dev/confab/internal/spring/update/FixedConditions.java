@@ -1,6 +1,10 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
 import dev.confab.internal.settings.BeanRejections;
+import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.PropertyReader;
+import dev.confab.internal.spring.source.PropertySnapshot;
+import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.text.Log;
 import java.util.Collection;
 import java.util.List;
@@ -15,11 +19,11 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * The conditions on properties that ahead-of-time processing has decided. The build records them as the argument of this bean, which
  * warns at run time of the keys that they would read. Thread-safe.
  */
-final class FixedConditions implements BeanFactoryPostProcessor {
+public final class FixedConditions implements BeanFactoryPostProcessor {
 
     static final String NAME = "confabFixedConditions";
 
-    private static final Log LOG = Log.of(FixedConditions.class);
+    private static final Log LOG = SpringLog.of(FixedConditions.class);
 
     private final List<String> elements;
 
@@ -28,7 +32,7 @@ final class FixedConditions implements BeanFactoryPostProcessor {
     }
 
     /** Adds this bean to an application that is being processed. */
-    static void record(ConfigurableListableBeanFactory beans) {
+    public static void record(ConfigurableListableBeanFactory beans) {
         RootBeanDefinition definition = new RootBeanDefinition(FixedConditions.class);
         String[] elements = PropertyCondition.evaluated(beans).values().stream()
                 .flatMap(List::stream)
@@ -46,10 +50,10 @@ final class FixedConditions implements BeanFactoryPostProcessor {
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
         ConfigurableEnvironment environment = beans.getBean("environment", ConfigurableEnvironment.class);
-        if (beans.getSingleton(RunningNode.NODE_BEAN) instanceof RunningNode node) {
+        if (beans.getSingleton(ConfabPropertySource.BEAN) instanceof ConfabPropertySource source) {
             Map<String, List<PropertyReader>> conditions = PropertyCondition.in(beans);
-            node.properties().listen(changed -> warn(conditions, changed, environment));
-            warn(conditions, List.of(node.properties().getPropertyNames()), environment);
+            source.listen(changed -> warn(conditions, changed, environment));
+            warn(conditions, List.of(source.getPropertyNames()), environment);
         }
     }
 
@@ -59,11 +63,11 @@ final class FixedConditions implements BeanFactoryPostProcessor {
             ConfigurableEnvironment environment) {
         PropertySnapshot properties = new PropertySnapshot(environment.getPropertySources());
         List<String> readByAny = keys.stream()
-                .filter(ContextReads.reaches(conditions.values().stream().flatMap(List::stream), properties))
+                .filter(PropertyReader.reaches(conditions.values().stream().flatMap(List::stream), properties))
                 .toList();
         conditions.forEach((condition, readers) -> {
             List<String> read = readByAny.stream()
-                    .filter(ContextReads.reaches(readers.stream(), properties))
+                    .filter(PropertyReader.reaches(readers.stream(), properties))
                     .toList();
             if (!read.isEmpty()) {
                 LOG.warn(

@@ -1,5 +1,8 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.PropertyReader;
+import dev.confab.internal.spring.source.PropertySnapshot;
 import dev.confab.internal.state.rollout.RestartMark;
 import java.util.Collection;
 import java.util.List;

@@ -1,5 +1,7 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.source.BoundNames;
+import dev.confab.internal.spring.source.PropertyReader;
 import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,6 +1,13 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
 import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.spring.source.BindFailure;
+import dev.confab.internal.spring.source.BoundNames;
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.PropertyReader;
+import dev.confab.internal.spring.source.PropertySnapshot;
+import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.text.Log;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +17,7 @@ import org.springframework.util.StringUtils;
 /** The properties bean of a {@link RefreshableLibrary}. It takes a change together with what the library builds from it, or keeps its old values. */
 final class LibraryBean implements Updatable {
 
-    private static final Log LOG = Log.of(LibraryBean.class);
+    private static final Log LOG = SpringLog.of(LibraryBean.class);
 
     private final RefreshableLibrary library;
     private final PropertiesBean bean;

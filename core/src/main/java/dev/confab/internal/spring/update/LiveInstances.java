@@ -1,5 +1,10 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.rebind.PropertiesDefinition;
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.PropertyChanges;
+import dev.confab.internal.spring.source.SecretProperties;
+import dev.confab.spring.Live;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -10,7 +15,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.PriorityOrdered;
 
 /** Makes and injects the {@link Live} of each properties type that somebody asks for. Thread-safe. */
-final class LiveInstances implements BeanFactoryPostProcessor, PriorityOrdered {
+public final class LiveInstances implements BeanFactoryPostProcessor, PriorityOrdered {
 
     private final ConfigurableApplicationContext context;
     private final PropertyChanges changes;
@@ -18,7 +23,7 @@ final class LiveInstances implements BeanFactoryPostProcessor, PriorityOrdered {
 
     private record Instance(LiveProperties live, UpdateRunner updates) {}
 
-    LiveInstances(ConfigurableApplicationContext context, PropertyChanges changes) {
+    public LiveInstances(ConfigurableApplicationContext context, PropertyChanges changes) {
         this.context = context;
         this.changes = changes;
     }
@@ -40,7 +45,7 @@ final class LiveInstances implements BeanFactoryPostProcessor, PriorityOrdered {
      *
      * @throws RuntimeException if it is no properties type, or a property is missing or invalid
      */
-    Live<?> of(Class<?> type) {
+    public Live<?> of(Class<?> type) {
         LiveProperties live = instances.computeIfAbsent(type, this::create).live();
         changes.atOneRevision(live::start); // after updates know it, so that it misses none
         return live;

@@ -1,5 +1,10 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.rebind.BoundValue;
+import dev.confab.internal.spring.rebind.PropertiesDefinition;
+import dev.confab.internal.spring.rebind.TrialBinding;
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.spring.Live;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +49,7 @@ final class LiveProperties implements Live<Object>, Updatable {
 
     private void bind(ChangedProperties changed) {
         bound = new TrialBinding(definition, bound, changed, null).run();
-        present = bound.value;
+        present = bound.value();
     }
 
     @Override

@@ -1,5 +1,9 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.PropertyReader;
+import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.text.Log;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,7 +37,7 @@ import org.springframework.core.env.MutablePropertySources;
  */
 final class LogLevels implements Updatable {
 
-    private static final Log LOG = Log.of(LogLevels.class);
+    private static final Log LOG = SpringLog.of(LogLevels.class);
     private static final ConfigurationPropertyName LEVEL = ConfigurationPropertyName.of("logging.level");
     private static final ConfigurationPropertyName GROUP = ConfigurationPropertyName.of("logging.group");
     private static final Bindable<Map<String, LogLevel>> LEVELS = Bindable.mapOf(String.class, LogLevel.class);

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,16 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.rebind.BindingRecorder;
+import dev.confab.internal.spring.rebind.BoundValue;
+import dev.confab.internal.spring.rebind.PropertiesDefinition;
+import dev.confab.internal.spring.rebind.PropertyCopier;
+import dev.confab.internal.spring.rebind.PropertyCopier.Change;
+import dev.confab.internal.spring.rebind.TrialBinding;
+import dev.confab.internal.spring.source.BindFailure;
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.text.Log;
-import dev.confab.spring.PropertyCopier.Change;
+import dev.confab.spring.Live;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,7 +25,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 final class PropertiesBean implements Updatable {
 
     private static final String UNKNOWN_DEFAULT = "its default cannot be restored; write a value, or restart";
-    private static final Log LOG = Log.of(PropertiesBean.class);
+    private static final Log LOG = SpringLog.of(PropertiesBean.class);
 
     private final PropertiesDefinition definition;
     private final Object bean;
@@ -50,7 +59,7 @@ final class PropertiesBean implements Updatable {
         stuck.removeIf(next::has);
         if (!definition.isConstructorBound()) {
             copy(next, all);
-        } else if (isUsed() && next.differsFrom(bound) && !bean.equals(next.value)) {
+        } else if (isUsed() && next.differsFrom(bound) && !bean.equals(next.value())) {
             LOG.warn(
                     "{} keeps its values, as its constructor sets them: {} changed. Inject Live<{}> in its place",
                     this,
@@ -76,7 +85,7 @@ final class PropertiesBean implements Updatable {
                     .forEach(this::onStuck);
         }
         new PropertyCopier(this::onRefusal, this::onStuck)
-                .copy(new Change<>(bound, next, Objects.requireNonNull(next.value), bean));
+                .copy(new Change<>(bound, next, Objects.requireNonNull(next.value()), bean));
         bound = next;
     }
 

@@ -1,7 +1,11 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
 import static org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils.qualifiedBeansOfType;
 
+import dev.confab.internal.spring.rebind.PropertiesDefinition;
+import dev.confab.internal.spring.rebind.TrialBinding;
+import dev.confab.internal.spring.source.BoundNames;
+import dev.confab.internal.spring.source.ChangedProperties;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;

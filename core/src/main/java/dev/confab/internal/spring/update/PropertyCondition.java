@@ -1,5 +1,10 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.PropertyReader;
+import dev.confab.internal.spring.source.PropertySnapshot;
+import dev.confab.internal.spring.source.SpringLog;
+import dev.confab.internal.spring.source.ValueExpression;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -36,7 +41,7 @@ record PropertyCondition(ConfigurationPropertyName name, String expected, boolea
 
     private static final String ANNOTATIONS = "org.springframework.boot.autoconfigure.condition.";
     private static final Set<String> CONDITIONS = Set.of("OnPropertyCondition", "OnExpressionCondition");
-    private static final Log LOG = Log.of(PropertyCondition.class);
+    private static final Log LOG = SpringLog.of(PropertyCondition.class);
 
     /**
      * The conditions on properties that Spring Boot has evaluated, whether they matched or not, by the class or method that has them. They

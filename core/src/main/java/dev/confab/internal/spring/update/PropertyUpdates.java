@@ -1,9 +1,18 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
 import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.settings.BeanRejections.Failure;
+import dev.confab.internal.spring.source.ApplicationBeans;
+import dev.confab.internal.spring.source.BindFailure;
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.PropertyReader;
+import dev.confab.internal.spring.source.PropertySnapshot;
+import dev.confab.internal.spring.source.SpringLog;
+import dev.confab.internal.spring.source.ValueExpression;
 import dev.confab.internal.text.Log;
+import dev.confab.spring.Live;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,10 +37,10 @@ import org.springframework.core.PriorityOrdered;
  * Brings changed properties to an application: to its log levels, to each {@link Live}, and to the beans of its context and of those below
  * it. Listens before the first bean is bound, and begins when all are. Thread-safe.
  */
-final class PropertyUpdates
+public final class PropertyUpdates
         implements BeanFactoryPostProcessor, ApplicationListener<ApplicationContextEvent>, PriorityOrdered {
 
-    private static final Log LOG = Log.of(PropertyUpdates.class);
+    private static final Log LOG = SpringLog.of(PropertyUpdates.class);
 
     private final ConfigurableApplicationContext context;
     private final ConfabPropertySource source;
@@ -45,7 +54,7 @@ final class PropertyUpdates
 
     private record Running(ContextBeans beans, RestartKeys restarts) {}
 
-    PropertyUpdates(ConfigurableApplicationContext context, ConfabPropertySource source, LiveInstances lives) {
+    public PropertyUpdates(ConfigurableApplicationContext context, ConfabPropertySource source, LiveInstances lives) {
         this.context = context;
         this.source = source;
         this.lives = lives;

@@ -1,5 +1,7 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.PropertyReader;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;

@@ -1,5 +1,6 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.rebind.PropertiesDefinition;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -13,7 +14,7 @@ import org.springframework.util.ReflectionUtils;
  * dependency. Nothing here publishes Spring Cloud's general refresh events: {@code EnvironmentChangeEvent} binds rejected values, and
  * Eureka deregisters the instance at each {@code RefreshScopeRefreshedEvent}.
  */
-interface RefreshableLibrary {
+public interface RefreshableLibrary {
 
     String GATEWAY = "org.springframework.cloud.gateway.";
     String FEIGN = "org.springframework.cloud.openfeign.";

@@ -1,7 +1,8 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
 import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.text.Log;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +15,7 @@ import java.util.SortedSet;
 final class RestartKeys {
 
     private static final int LOGGED_KEYS_MAX = 20;
-    private static final Log LOG = Log.of(RestartKeys.class);
+    private static final Log LOG = SpringLog.of(RestartKeys.class);
 
     private final Map<String, Integer> layersAtStart = new HashMap<>();
     private Map<String, ? extends Set<String>> logged = Map.of();

@@ -1,5 +1,7 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.ValueExpression;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.rebind.PropertiesDefinition;
 import java.lang.reflect.Method;
 import java.net.URI;
 import java.util.List;

@@ -1,5 +1,9 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.source.BindFailure;
+import dev.confab.internal.spring.source.SecretProperties;
+import dev.confab.internal.spring.source.SecretValueException;
+import dev.confab.internal.spring.source.ValueExpression;
 import dev.confab.sealing.SealedException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;

@@ -1,5 +1,6 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.source.ChangedProperties;
 import java.util.List;
 import java.util.function.Predicate;
 

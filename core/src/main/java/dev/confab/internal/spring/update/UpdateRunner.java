@@ -1,6 +1,10 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
 import dev.confab.internal.settings.BeanRejections.Failure;
+import dev.confab.internal.spring.source.BindFailure;
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.PropertyChanges;
+import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.text.Log;
 import java.util.List;
 import java.util.Set;
@@ -17,15 +21,15 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * without. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // failures are reported here
-final class UpdateRunner {
+public final class UpdateRunner {
 
     /** How long the others wait for one that waits itself: for a lock, a timer or another thread. */
-    static final long PATIENCE_MILLIS = 100;
+    public static final long PATIENCE_MILLIS = 100;
 
     /** How long they wait for one that runs. */
     private static final long RUNNING_MILLIS = 5_000;
 
-    private static final Log LOG = Log.of(UpdateRunner.class);
+    private static final Log LOG = SpringLog.of(UpdateRunner.class);
 
     private final Updatable target;
     private final PropertyChanges changes;

@@ -1,5 +1,11 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.source.BindFailure;
+import dev.confab.internal.spring.source.BoundNames;
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.PropertySnapshot;
+import dev.confab.internal.spring.source.SpringLog;
+import dev.confab.internal.spring.source.ValueExpression;
 import dev.confab.internal.text.Log;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +21,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  */
 final class ValueBean implements Updatable {
 
-    private static final Log LOG = Log.of(ValueBean.class);
+    private static final Log LOG = SpringLog.of(ValueBean.class);
 
     private final ConfigurableListableBeanFactory beans;
     private final ContextReads reads;

@@ -1,5 +1,6 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.source.ValueExpression;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -20,10 +21,10 @@ import org.springframework.util.ReflectionUtils;
  *
  * @param isSettable whether it can get a new value: a field or a setter
  */
-record ValuePoint(InjectionPoint point, ValueExpression expression, boolean isSettable) {
+public record ValuePoint(InjectionPoint point, ValueExpression expression, boolean isSettable) {
 
     /** Empty if something else is injected there. */
-    static Optional<ValuePoint> of(InjectionPoint point, boolean isSettable) {
+    public static Optional<ValuePoint> of(InjectionPoint point, boolean isSettable) {
         Value value = value(AnnotatedElementUtils.forAnnotations(point.getAnnotations()));
         if (value == null && point.getMember() instanceof Method method) {
             value = value(method);

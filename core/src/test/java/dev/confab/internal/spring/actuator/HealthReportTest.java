@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.actuator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.start;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.seal.Keyring;
+import dev.confab.internal.spring.source.BindFailure;
 import dev.confab.testing.TestSealKey;
 import java.io.IOException;
 import java.nio.file.Path;

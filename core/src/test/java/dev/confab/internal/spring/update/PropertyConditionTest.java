@@ -1,4 +1,4 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;

@@ -1,8 +1,10 @@
-package dev.confab.spring;
+package dev.confab.internal.spring.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.NoChanges;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
