@@ -22,6 +22,12 @@
 
   <modules>
     <module>gossip</module>
+    <module>core/parts</module>
+    <module>core/store</module>
+    <module>core/raft</module>
+    <module>core/node</module>
+    <module>core/http</module>
+    <module>core/spring</module>
     <module>core</module>
     <module>core/cli</module>
     <module>examples</module>
@@ -82,6 +88,8 @@
 
     <!-- Set by the modules whose classes are rewritten, see CONTRIBUTING.md. -->
     <confab.desugar.phase>none</confab.desugar.phase>
+
+    <confab.javadoc.sources>${project.basedir}/src/main/java</confab.javadoc.sources>
 
     <!-- Real configuration files for the tests; tests that want them are skipped where the folder is missing. -->
     <confab.shared>${maven.multiModuleProjectDirectory}/../shared</confab.shared>
@@ -600,10 +608,10 @@
               <skip>false</skip>
               <executable>${java.home}/bin/java</executable>
               <includePluginDependencies>true</includePluginDependencies>
-              <!-- Not <arguments>, which -Dexec.args would replace. Spring reads the classes of its package itself. -->
+              <!-- Not <arguments>, which -Dexec.args would replace. -->
               <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath
                 "${maven.multiModuleProjectDirectory}/gossip/src/build/java/dev/confab/build/Desugar.java"
-                "${project.build.outputDirectory}" dev/confab/spring dev/confab/internal/spring</commandlineArgs>
+                "${project.build.outputDirectory}"</commandlineArgs>
             </configuration>
           </execution>
         </executions>
@@ -761,7 +769,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn -Psoak -pl gossip,core -am test -Dminutes=30 -Dseed=7 -Dfaults=all -Devery=20 -Dtest=SoakTest -->
+      <!-- mvn -Psoak -pl core -am test -Dminutes=30 -Dseed=7 -Dfaults=all -Devery=20 -Dtest=SoakTest -->
       <id>soak</id>
       <properties>
         <confab.tests>soak</confab.tests>
@@ -865,9 +873,9 @@
             <configuration>
               <!-- On the class path, as the sources are compiled. -->
               <legacyMode>true</legacyMode>
-              <!-- The API alone: without the internals, and without src/engine. A star stands for one level. -->
-              <sourcepath>${project.basedir}/src/main/java</sourcepath>
-              <excludePackageNames>dev.confab.internal.*:dev.confab.internal.*.*</excludePackageNames>
+              <!-- The API alone: without the internals, and without the classes of the engine. A star stands for one level. -->
+              <sourcepath>${confab.javadoc.sources}</sourcepath>
+              <excludePackageNames>dev.confab.internal.*:dev.confab.internal.*.*:com:com.*:io:io.*</excludePackageNames>
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
               <quiet>true</quiet>

@@ -16,17 +16,42 @@
 
   <properties>
     <confab.module>dev.confab</confab.module>
-    <confab.desugar.phase>process-test-classes</confab.desugar.phase>
+    <!-- The sources are in the parts; see the execution sources-of-the-parts. -->
+    <maven.source.skip>true</maven.source.skip>
+    <confab.javadoc.sources>${project.build.directory}/sources</confab.javadoc.sources>
     <!-- Where the Raft engine and what only it needs live in the published jar. -->
     <engine.prefix>dev.confab.engine</engine.prefix>
-    <!-- For the execution spring-cloud only. -->
-    <spring-cloud-gateway.version>5.0.5</spring-cloud-gateway.version>
-    <spring-cloud-openfeign.version>5.0.4</spring-cloud-openfeign.version>
-    <resilience4j.version>2.4.0</resilience4j.version>
-    <confab.tests.spring-cloud.phase>test</confab.tests.spring-cloud.phase>
   </properties>
 
   <dependencies>
+    <!-- Shaded into the jar, with the engine that they bring, and left out of the published POM. -->
+    <dependency>
+      <groupId>dev.confab.parts</groupId>
+      <artifactId>confab-store</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.confab.parts</groupId>
+      <artifactId>confab-raft</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.confab.parts</groupId>
+      <artifactId>confab-node</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.confab.parts</groupId>
+      <artifactId>confab-http</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.confab.parts</groupId>
+      <artifactId>confab-spring</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+
+    <!-- What applications get, or add themselves. -->
     <dependency>
       <groupId>dev.confab</groupId>
       <artifactId>confab-gossip</artifactId>
@@ -42,30 +67,6 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.atomix</groupId>
-      <artifactId>atomix-raft</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.atomix</groupId>
-      <artifactId>atomix-cluster</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.atomix</groupId>
-      <artifactId>atomix-primitive</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.atomix</groupId>
-      <artifactId>atomix-storage</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.atomix</groupId>
-      <artifactId>atomix-utils</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.guava</groupId>
-      <artifactId>guava</artifactId>
     </dependency>
     <dependency>
       <groupId>org.snakeyaml</groupId>
@@ -149,11 +150,6 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-cache</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-test</artifactId>
       <scope>test</scope>
     </dependency>
@@ -173,48 +169,23 @@
       <artifactId>snakeyaml</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <!-- A second implementation of HPKE, to test ours against. -->
-      <groupId>com.google.crypto.tink</groupId>
-      <artifactId>tink</artifactId>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>com.google.http-client</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <resource>
-        <directory>src/engine/resources</directory>
-      </resource>
-      <resource>
-        <directory>src/console/app</directory>
-        <targetPath>META-INF/confab-console</targetPath>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Classes that take the place of the engine's own; see docs/internals/engine.md. -->
-            <id>engine</id>
-            <phase>generate-sources</phase>
+            <id>fixtures</id>
             <goals>
-              <goal>add-source</goal>
+              <goal>add-test-source</goal>
             </goals>
             <configuration>
               <sources>
-                <source>src/engine/java</source>
+                <source>store/src/fixtures/java</source>
+                <source>node/src/fixtures/java</source>
               </sources>
             </configuration>
           </execution>
@@ -223,65 +194,6 @@
       <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- These libraries configure themselves into every application, so the other tests must not see them. -->
-            <id>spring-cloud</id>
-            <phase>${confab.tests.spring-cloud.phase}</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <test>SpringCloudTest, LiveEqualsFreshTest</test>
-              <reportNameSuffix>spring-cloud</reportNameSuffix>
-              <argLine>${confab.tests.jvm} -Dconfab.spring-cloud=true -Dsimulation.seeds=1</argLine>
-              <additionalClasspathDependencies>
-                <additionalClasspathDependency>
-                  <groupId>org.springframework.cloud</groupId>
-                  <artifactId>spring-cloud-starter-gateway-server-webflux</artifactId>
-                  <version>${spring-cloud-gateway.version}</version>
-                  <exclusions>
-                    <exclusion>
-                      <groupId>org.springframework.boot</groupId>
-                      <artifactId>spring-boot-starter-logging</artifactId>
-                    </exclusion>
-                  </exclusions>
-                </additionalClasspathDependency>
-                <additionalClasspathDependency>
-                  <groupId>org.springframework.cloud</groupId>
-                  <artifactId>spring-cloud-starter-gateway-server-webmvc</artifactId>
-                  <version>${spring-cloud-gateway.version}</version>
-                  <exclusions>
-                    <exclusion>
-                      <groupId>org.springframework.boot</groupId>
-                      <artifactId>spring-boot-starter-logging</artifactId>
-                    </exclusion>
-                  </exclusions>
-                </additionalClasspathDependency>
-                <additionalClasspathDependency>
-                  <groupId>org.springframework.cloud</groupId>
-                  <artifactId>spring-cloud-starter-openfeign</artifactId>
-                  <version>${spring-cloud-openfeign.version}</version>
-                  <exclusions>
-                    <exclusion>
-                      <groupId>org.springframework.boot</groupId>
-                      <artifactId>spring-boot-starter-logging</artifactId>
-                    </exclusion>
-                  </exclusions>
-                </additionalClasspathDependency>
-                <additionalClasspathDependency>
-                  <groupId>io.github.resilience4j</groupId>
-                  <artifactId>resilience4j-spring-boot4</artifactId>
-                  <version>${resilience4j.version}</version>
-                </additionalClasspathDependency>
-              </additionalClasspathDependencies>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -297,6 +209,7 @@
               <createDependencyReducedPom>true</createDependencyReducedPom>
               <artifactSet>
                 <includes>
+                  <include>dev.confab.parts:*</include>
                   <include>io.atomix:*</include>
                   <include>com.esotericsoftware:*</include>
                   <include>org.objenesis:objenesis</include>
@@ -352,6 +265,12 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <artifact>dev.confab.parts:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/maven/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <!-- What DescriptiveStatistics needs, by jdeps; nothing else is named. -->
                   <artifact>org.apache.commons:commons-math3</artifact>
                   <includes>
@@ -381,21 +300,21 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Ours takes its place, see src/engine. -->
+                  <!-- Ours takes its place, see raft/src/engine. -->
                   <artifact>com.esotericsoftware:kryo</artifact>
                   <excludes>
                     <exclude>com/esotericsoftware/kryo/util/UnsafeUtil*.class</exclude>
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Ours takes its place, see src/engine. -->
+                  <!-- Ours takes its place, see raft/src/engine. -->
                   <artifact>com.esotericsoftware:reflectasm</artifact>
                   <excludes>
                     <exclude>com/esotericsoftware/reflectasm/AccessClassLoader.class</exclude>
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Ours take their place, see src/engine. -->
+                  <!-- Ours take their place, see raft/src/engine. -->
                   <artifact>io.atomix:atomix-raft</artifact>
                   <excludes>
                     <exclude>io/atomix/protocols/raft/roles/CandidateRole*.class</exclude>
@@ -413,14 +332,14 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Ours takes its place, see src/engine. -->
+                  <!-- Ours takes its place, see raft/src/engine. -->
                   <artifact>io.atomix:atomix-storage</artifact>
                   <excludes>
                     <exclude>io/atomix/storage/statistics/StorageStatistics.class</exclude>
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Ours takes its place, see src/engine. -->
+                  <!-- Ours takes its place, see raft/src/engine. -->
                   <artifact>io.atomix:atomix-utils</artifact>
                   <excludes>
                     <exclude>io/atomix/utils/concurrent/SingleThreadContext.class</exclude>
@@ -458,9 +377,9 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <!-- An earlier build may have copied other versions of these jars. -->
-            <id>jars-of-tests</id>
-            <phase>package</phase>
+            <!-- An earlier build may have copied other sources, or other versions of these jars. -->
+            <id>earlier-copies</id>
+            <phase>prepare-package</phase>
             <goals>
               <goal>clean</goal>
             </goals>
@@ -470,6 +389,9 @@
                 <fileset>
                   <directory>${project.build.directory}/it</directory>
                 </fileset>
+                <fileset>
+                  <directory>${project.build.directory}/sources</directory>
+                </fileset>
               </filesets>
             </configuration>
           </execution>
@@ -477,40 +399,77 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
+        <artifactId>maven-resources-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The console's libraries. src/console/package.json has the same versions, for their types. -->
-            <id>console</id>
-            <phase>generate-resources</phase>
+            <!-- For the sources jar and the javadoc. -->
+            <id>sources-of-the-parts</id>
+            <phase>prepare-package</phase>
             <goals>
-              <goal>unpack</goal>
+              <goal>copy-resources</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.outputDirectory}/META-INF/confab-console/lib</outputDirectory>
-              <overWriteReleases>true</overWriteReleases>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>preact</artifactId>
-                  <version>10.28.0</version>
-                  <includes>**/dist/preact.umd.js,**/dist/hooks.umd.js</includes>
-                  <fileMappers>
-                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
-                  </fileMappers>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>keycloak-js</artifactId>
-                  <version>25.0.4</version>
-                  <includes>**/dist/keycloak.min.js</includes>
-                  <fileMappers>
-                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
-                  </fileMappers>
-                </artifactItem>
-              </artifactItems>
+              <outputDirectory>${project.build.directory}/sources</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>src/main/resources</directory>
+                </resource>
+                <resource>
+                  <directory>store/src/main/java</directory>
+                </resource>
+                <resource>
+                  <directory>raft/src/main/java</directory>
+                </resource>
+                <resource>
+                  <directory>raft/src/engine/java</directory>
+                </resource>
+                <resource>
+                  <directory>node/src/main/java</directory>
+                </resource>
+                <resource>
+                  <directory>http/src/main/java</directory>
+                </resource>
+                <resource>
+                  <directory>http/src/main/resources</directory>
+                </resource>
+                <resource>
+                  <directory>http/src/console/app</directory>
+                  <targetPath>META-INF/confab-console</targetPath>
+                </resource>
+                <resource>
+                  <directory>spring/src/main/java</directory>
+                </resource>
+                <resource>
+                  <directory>spring/src/main/resources</directory>
+                </resource>
+              </resources>
             </configuration>
           </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>sources</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>sources</classifier>
+              <classesDirectory>${project.build.directory}/sources</classesDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <configuration>
+          <skip>${maven.test.skip}</skip>
+        </configuration>
+        <executions>
           <execution>
             <!-- What an application gets beside the published jar. -->
             <id>beside-the-jar</id>
@@ -521,7 +480,7 @@
             <configuration>
               <outputDirectory>${project.build.directory}/it/beside</outputDirectory>
               <includeScope>runtime</includeScope>
-              <excludeGroupIds>io.atomix,org.objenesis,com.google.guava,org.apache.commons</excludeGroupIds>
+              <excludeGroupIds>dev.confab.parts,io.atomix,org.objenesis,com.google.guava,org.apache.commons</excludeGroupIds>
               <excludeArtifactIds>kryo,reflectasm,minlog,netty-codec-compression</excludeArtifactIds>
             </configuration>
           </execution>
@@ -655,88 +614,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Skips the execution spring-cloud if -Dtest is set. -->
-      <id>named-test</id>
-      <activation>
-        <property>
-          <name>test</name>
-        </property>
-      </activation>
-      <properties>
-        <confab.tests.spring-cloud.phase>none</confab.tests.spring-cloud.phase>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Runs the compiled tests of dev.confab.spring with an older Spring Boot, see CONTRIBUTING.md. -->
-      <id>older-spring-boot</id>
-      <activation>
-        <property>
-          <name>older-spring-boot</name>
-        </property>
-      </activation>
-      <properties>
-        <!-- That Spring Cloud needs Boot 4. -->
-        <confab.tests.spring-cloud.phase>none</confab.tests.spring-cloud.phase>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>older-spring-boot</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <!-- That one names types of 4.0; the test of examples/spring sees the health on Boot 3 too. -->
-                  <test>dev/confab/**/spring/**/*Test.java, !MonitoringAutoConfigurationTest</test>
-                  <argLine>${confab.tests.jvm}</argLine>
-                  <forkCount>2</forkCount>
-                  <classpathDependencyExcludes>
-                    <classpathDependencyExclude>org.springframework:*</classpathDependencyExclude>
-                    <classpathDependencyExclude>org.springframework.boot:*</classpathDependencyExclude>
-                    <classpathDependencyExclude>io.micrometer:*</classpathDependencyExclude>
-                  </classpathDependencyExcludes>
-                  <additionalClasspathDependencies>
-                    <additionalClasspathDependency>
-                      <groupId>org.springframework.boot</groupId>
-                      <artifactId>spring-boot-starter-actuator</artifactId>
-                      <version>${older-spring-boot}</version>
-                      <exclusions>
-                        <exclusion>
-                          <groupId>org.springframework.boot</groupId>
-                          <artifactId>spring-boot-starter-logging</artifactId>
-                        </exclusion>
-                      </exclusions>
-                    </additionalClasspathDependency>
-                    <additionalClasspathDependency>
-                      <groupId>org.springframework.boot</groupId>
-                      <artifactId>spring-boot-starter-cache</artifactId>
-                      <version>${older-spring-boot}</version>
-                      <exclusions>
-                        <exclusion>
-                          <groupId>org.springframework.boot</groupId>
-                          <artifactId>spring-boot-starter</artifactId>
-                        </exclusion>
-                      </exclusions>
-                    </additionalClasspathDependency>
-                    <additionalClasspathDependency>
-                      <groupId>org.springframework.boot</groupId>
-                      <artifactId>spring-boot-test</artifactId>
-                      <version>${older-spring-boot}</version>
-                    </additionalClasspathDependency>
-                  </additionalClasspathDependencies>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

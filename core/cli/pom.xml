@@ -98,6 +98,8 @@
             <configuration>
               <sources>
                 <source>../src/test/java</source>
+                <source>../store/src/fixtures/java</source>
+                <source>../node/src/fixtures/java</source>
               </sources>
             </configuration>
           </execution>
@@ -142,7 +144,8 @@
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <excludes>
-                  <!-- In the jar of confab-core already, under other names. -->
+                  <!-- In the jar of confab-core already, the engine under other names. -->
+                  <exclude>dev.confab.parts:*</exclude>
                   <exclude>io.atomix:*</exclude>
                   <exclude>com.esotericsoftware:*</exclude>
                   <exclude>org.objenesis:*</exclude>

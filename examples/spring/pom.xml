@@ -42,12 +42,8 @@
       <!-- Inside the jar. The published pom does not name them, but the one in this build does. -->
       <exclusions>
         <exclusion>
-          <groupId>io.atomix</groupId>
+          <groupId>dev.confab.parts</groupId>
           <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.google.guava</groupId>
-          <artifactId>guava</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

@@ -9,7 +9,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { startProvider } from './provider.js';
 
-const built = path.resolve('../../cli/target');
+const built = path.resolve('../../../cli/target');
 const classPath =
     process.env.CONSOLE_CLASS_PATH ??
     path.join(

@@ -56,19 +56,18 @@ public final class Desugar {
         this.directory = directory;
     }
 
-    /** Takes the directory, followed by the subdirectories to leave alone. */
+    /** Takes the directory. */
     public static void main(String... args) throws IOException {
-        Path directory = Path.of(args[0]);
-        Desugar step = new Desugar(directory);
-        step.read(Stream.of(args).skip(1).map(directory::resolve).toList());
+        Desugar step = new Desugar(Path.of(args[0]));
+        step.read();
         step.deleteStaleLambdas();
         step.rewriteAll();
     }
 
-    private void read(List<Path> excluded) throws IOException {
+    private void read() throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.toList()) {
-                if (file.toString().endsWith(".class") && excluded.stream().noneMatch(file::startsWith)) {
+                if (file.toString().endsWith(".class")) {
                     ClassNode type = new ClassNode();
                     new ClassReader(Files.readAllBytes(file)).accept(type, 0);
                     classes.put(type.name, type);

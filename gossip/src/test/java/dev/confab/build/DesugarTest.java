@@ -243,15 +243,6 @@ class DesugarTest {
         assertThatThrownBy(this::desugar).hasMessageContainingAll("Sample.class is missing", "mvn clean");
     }
 
-    @Test
-    void shouldLeaveAnExcludedPackageAlone() throws Exception {
-        compile("Runnable task = () -> {}; show(task.getClass().isHidden());");
-
-        Desugar.main(directory.toString(), "sample");
-
-        assertThat(run()).isEqualTo("[true]");
-    }
-
     private void expectSameResult(String body) throws Exception {
         compile(body);
         String expected = run();

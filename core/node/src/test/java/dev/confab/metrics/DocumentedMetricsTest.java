@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** The manual, its alerts and the dashboard name the metrics that there are. */
 final class DocumentedMetricsTest {
 
-    private static final Path DOCS = Path.of("../docs");
+    private static final Path DOCS = Path.of("../../docs");
     private static final Pattern NAME = Pattern.compile("\\bconfab_[a-z_]*[a-z]\\b");
 
     @Test

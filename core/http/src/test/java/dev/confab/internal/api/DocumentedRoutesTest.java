@@ -19,6 +19,6 @@ final class DocumentedRoutesTest {
                     plain(OpenApi.operation(route).text("summary")));
         }
 
-        table.assertCurrent(Path.of("../docs/reference/routes.md"), "routes");
+        table.assertCurrent(Path.of("../../docs/reference/routes.md"), "routes");
     }
 }

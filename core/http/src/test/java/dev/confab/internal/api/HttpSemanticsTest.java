@@ -115,6 +115,6 @@ final class HttpSemanticsTest extends SharedCluster {
     /** OpenAPI Generator 7.17 refuses the file if it has them. */
     @Test
     void shouldDescribeItselfWithoutAliases() {
-        assertThat(Path.of("../docs/openapi.yaml")).content().doesNotContainPattern(": \\*\\w");
+        assertThat(Path.of("../../docs/openapi.yaml")).content().doesNotContainPattern(": \\*\\w");
     }
 }

@@ -137,7 +137,7 @@ final class OpenApi {
 
     private static JsonObject read() {
         try {
-            String yaml = Files.readString(Path.of("../docs/openapi.yaml"));
+            String yaml = Files.readString(Path.of("../../docs/openapi.yaml"));
             return JsonObject.parse(Json.write(new Load(LoadSettings.builder().build()).loadFromString(yaml)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

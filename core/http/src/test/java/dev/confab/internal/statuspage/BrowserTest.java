@@ -110,7 +110,7 @@ final class BrowserTest {
         // then
         awaitText("Voter orders-3 does not answer", "2 of 3 nodes answer");
         if (Boolean.getBoolean("confab.screenshot")) {
-            browser.capture(Path.of("../docs/guide/status-page.png"));
+            browser.capture(Path.of("../../docs/guide/status-page.png"));
         }
 
         // when

@@ -76,7 +76,7 @@ class SharedFilesTest {
     }
 
     private static Path data() {
-        Path data = Path.of(System.getProperty("confab.shared", "../shared"), "data");
+        Path data = Path.of(System.getProperty("confab.shared", "../../../shared"), "data");
         assumeTrue(Files.isDirectory(data), "no real files at " + data + "; set -Dconfab.shared to compare with them");
         return data;
     }

@@ -1,7 +1,7 @@
 package dev.confab.internal.settings;
 
-import static dev.confab.internal.settings.BinderTest.bound;
-import static dev.confab.internal.settings.BinderTest.faults;
+import static dev.confab.internal.settings.BinderResults.bound;
+import static dev.confab.internal.settings.BinderResults.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 

@@ -153,7 +153,7 @@ class BinderRefusalTest {
         Binder<Invalids> binder = Binder.of(Invalids.class);
 
         assertThat(binder.defaults().all()).isEmpty();
-        assertThat(BinderTest.faults(binder.bind(MapTexts.of("all.0.size", "1", "all.1.x", "1"), "")))
+        assertThat(BinderResults.faults(binder.bind(MapTexts.of("all.0.size", "1", "all.1.x", "1"), "")))
                 .containsExactly(new BindingError("all.1", "size must be > 0"));
     }
 

@@ -1,5 +1,7 @@
 package dev.confab.internal.settings;
 
+import static dev.confab.internal.settings.BinderResults.bound;
+import static dev.confab.internal.settings.BinderResults.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -427,15 +429,5 @@ class BinderTest {
 
     private void assertFault(MapTexts texts, String key, String reason) {
         assertThat(faults(clusters.bind(texts, "c"))).containsExactly(new BindingError(key, reason));
-    }
-
-    static <T> T bound(Binder.Result<T> result) {
-        assertThat(result.faults()).isEmpty();
-        return result.value();
-    }
-
-    static List<BindingError> faults(Binder.Result<?> result) {
-        assertThat(result.faults()).isNotEmpty();
-        return result.faults();
     }
 }
