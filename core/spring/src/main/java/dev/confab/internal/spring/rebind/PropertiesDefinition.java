@@ -43,7 +43,8 @@ public record PropertiesDefinition(
         boolean isMadeByMethod) {
 
     /** Returns null if that bean is not bound to properties. */
-    public static @Nullable PropertiesDefinition of(ConfigurableApplicationContext context, String beanName, Object bean) {
+    public static @Nullable PropertiesDefinition of(
+            ConfigurableApplicationContext context, String beanName, Object bean) {
         ConfigurationPropertiesBean bound = ConfigurationPropertiesBean.get(context, bean, beanName);
         return bound == null
                 ? null

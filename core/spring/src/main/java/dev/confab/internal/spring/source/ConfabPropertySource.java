@@ -30,6 +30,7 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
 
     /** Its name in the environment. */
     public static final String NAME = "confab";
+
     public static final String BEAN = "confabPropertyChanges";
 
     private static final Log LOG = SpringLog.of(ConfabPropertySource.class);

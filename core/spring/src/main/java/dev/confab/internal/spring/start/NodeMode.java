@@ -1,7 +1,6 @@
 package dev.confab.internal.spring.start;
 
 import dev.confab.internal.spring.source.SpringLog;
-import dev.confab.internal.text.Log;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.context.support.DefaultLifecycleProcessor;

@@ -57,7 +57,8 @@ public final class RunningNode {
      * @return null if the application is to have no node
      * @throws NodeStartException if that does not work, or not in time
      */
-    public static @Nullable RunningNode start(ConfigurableEnvironment environment, @Nullable ApplicationContext parent) {
+    public static @Nullable RunningNode start(
+            ConfigurableEnvironment environment, @Nullable ApplicationContext parent) {
         try {
             NodeMode mode = NodeMode.of(environment);
             if (mode == NodeMode.NONE) {

@@ -52,8 +52,7 @@ record FixedValue(String bean, PropertyReader reader, PropertySnapshot start) {
                 .filter(bean -> RestartMark.isCertain(bean.getKey()))
                 .flatMap(bean -> bean.getValue().stream())
                 .collect(Collectors.toSet());
-        keysByBean.forEach(
-                (bean, keys) -> keys.removeIf(key -> !RestartMark.isCertain(bean) && certain.contains(key)));
+        keysByBean.forEach((bean, keys) -> keys.removeIf(key -> !RestartMark.isCertain(bean) && certain.contains(key)));
         keysByBean.values().removeIf(Set::isEmpty);
     }
 
