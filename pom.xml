@@ -78,6 +78,7 @@
     <confab.tests.excluded>soak | cluster</confab.tests.excluded>
     <!-- -Pslow runs the slow ones too. -->
     <confab.tests.cluster>cluster &amp; !slow</confab.tests.cluster>
+    <confab.tests.log-to-files>true</confab.tests.log-to-files>
     <confab.tests.forks>4</confab.tests.forks>
     <confab.tests.alone.phase>none</confab.tests.alone.phase>
     <!-- The code of most tests is seldom hot, so the optimizing compiler would only take a core from them. -->
@@ -404,6 +405,7 @@
           <configuration>
             <systemPropertyVariables>
               <confab.shared>${confab.shared}</confab.shared>
+              <confab.tests.log-to-files>${confab.tests.log-to-files}</confab.tests.log-to-files>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
               <org.slf4j.simpleLogger.showDateTime>true</org.slf4j.simpleLogger.showDateTime>
               <org.slf4j.simpleLogger.dateTimeFormat>HH:mm:ss.SSS</org.slf4j.simpleLogger.dateTimeFormat>
@@ -454,6 +456,9 @@
             <useModulePath>false</useModulePath>
             <argLine>${confab.tests.jvm}</argLine>
             <forkCount>2</forkCount>
+            <systemPropertyVariables>
+              <confab.tests.log-to-files>${confab.tests.log-to-files}</confab.tests.log-to-files>
+            </systemPropertyVariables>
           </configuration>
           <executions>
             <execution>
@@ -719,20 +724,25 @@
             <removeUnusedImports/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- Failsafe 3.6 ignores skipTests, and the compiler never read it. -->
+      <id>skip-tests</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <forbiddenapis.skip>true</forbiddenapis.skip>
+      </properties>
+    </profile>
     <profile>
       <!-- After mvn verify, with an older netty.version; see .ci/run. The library stays compiled as applications get it. -->
       <id>oldest</id>
@@ -756,7 +766,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Whoever names a test wants it, also a slow one. -->
+      <!-- Whoever names a test wants it, also a slow one, and wants to see its log. -->
       <id>named-test</id>
       <activation>
         <property>
@@ -766,6 +776,7 @@
       <properties>
         <confab.tests.cluster>cluster</confab.tests.cluster>
         <confab.tests.alone.phase>test</confab.tests.alone.phase>
+        <confab.tests.log-to-files>false</confab.tests.log-to-files>
       </properties>
     </profile>
     <profile>
@@ -775,16 +786,30 @@
         <confab.tests>soak</confab.tests>
         <confab.tests.excluded/>
         <confab.tests.cluster>never</confab.tests.cluster>
+        <confab.tests.log-to-files>false</confab.tests.log-to-files>
         <skipITs>true</skipITs>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
     <profile>
-      <!-- Compiles once more, checked by Error Prone and, without tests, by NullAway: every file that .ci/unchecked.properties does not
-           list. JDK 21 or later: mvn -Plint process-test-classes -->
+      <!-- Checks the format, and compiles once more with Error Prone and, without tests, NullAway: every file that
+           .ci/unchecked.properties does not list. JDK 21 or later: mvn -Plint process-test-classes -->
       <id>lint</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>properties-maven-plugin</artifactId>

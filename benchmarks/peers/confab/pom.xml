@@ -29,8 +29,12 @@
       <!-- Inside the jar. The published pom does not name them, but the one in this build does. -->
       <exclusions>
         <exclusion>
-          <groupId>dev.confab.parts</groupId>
+          <groupId>io.atomix</groupId>
           <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.guava</groupId>
+          <artifactId>guava</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

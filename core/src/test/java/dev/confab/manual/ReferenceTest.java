@@ -25,8 +25,10 @@ import org.junit.jupiter.api.Test;
 final class ReferenceTest {
 
     private static final Path REFERENCE = Path.of("../docs/reference");
-    private static final Path METADATA = Path.of("spring/src/main/resources/META-INF/spring-configuration-metadata.json");
-    private static final Pattern API_SOURCE = Pattern.compile("(core/(?!cli/)\\w+|gossip)/src/main/java/(?!.*/internal/).*\\.java");
+    private static final Path METADATA =
+            Path.of("spring/src/main/resources/META-INF/spring-configuration-metadata.json");
+    private static final Pattern API_SOURCE =
+            Pattern.compile("(core/(?!cli/)\\w+|gossip)/src/main/java/(?!.*/internal/).*\\.java");
     private static final Pattern EXCEPTION_CLASS = Pattern.compile("public (?:\\w+ )*class (\\w+Exception)\\b");
     private static final Pattern EXCEPTION_ROW = Pattern.compile("(?m)^\\| `(\\w+)` \\|");
     private static final long KIB = 1024;

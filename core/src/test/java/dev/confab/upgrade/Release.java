@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.confab.Confab;
 import dev.confab.gossip.Discovery;
+import dev.confab.internal.raft.Ledger;
+import dev.confab.internal.servers.HttpFrontEnds;
+import dev.confab.model.Limit;
+import dev.confab.spring.Live;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -25,6 +29,9 @@ record Release(String name, String classPath) {
     private static final Map<String, String> COMMITS =
             Map.of("0.1.0", "0030dca", "0.2.0", "aeda920", "0.3.0", "dafa3a5");
 
+    private static final List<Class<?>> ONE_OF_EACH_MODULE =
+            List.of(Discovery.class, Limit.class, Ledger.class, Confab.class, HttpFrontEnds.class, Live.class);
+
     /** What this test runs with. */
     static Release thisBuild() {
         return new Release("new", System.getProperty("java.class.path"));
@@ -36,7 +43,7 @@ record Release(String name, String classPath) {
      */
     static Release released(String version) {
         List<String> path = new ArrayList<>(jars(version));
-        List<String> thisBuild = List.of(place(Confab.class), place(Discovery.class));
+        List<String> thisBuild = ONE_OF_EACH_MODULE.stream().map(Release::place).toList();
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry ->
                         !thisBuild.contains(Path.of(entry).toAbsolutePath().toString()))
@@ -58,7 +65,6 @@ record Release(String name, String classPath) {
             if (!given.isEmpty()) {
                 throw new IllegalStateException(problem);
             }
-            System.err.println("SKIPPED, " + problem);
             abort(problem);
         }
         return jars.stream().map(Path::toString).toList();
