@@ -46,9 +46,7 @@ final class AbsenceTest {
     @ParameterizedTest
     @EnumSource
     void shouldHearAVoterAgainSoonAfterALongAbsence(Away who) {
-        assumeThat(NetworkNamespaces.missing())
-                .as("SKIPPED: what the network needs")
-                .isEmpty();
+        assumeThat(NetworkNamespaces.missing()).as("what the network needs").isEmpty();
         try (Environment environment = Environment.of(home, VOTERS, List.of(PartitionFault.ONE_ALONE));
                 ProcessCluster cluster = ProcessCluster.start(home, VOTERS, environment)) {
             int leader = cluster.leaderOr(random);

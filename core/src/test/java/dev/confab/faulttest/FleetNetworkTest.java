@@ -38,9 +38,7 @@ final class FleetNetworkTest {
     /** Proves that one that does not vote and is cut off for long has missed nothing soon after, though frames get lost. */
     @Test
     void shouldMissNothingOnANodeThatWasCutOff() {
-        assumeThat(NetworkNamespaces.missing())
-                .as("SKIPPED: what the network needs")
-                .isEmpty();
+        assumeThat(NetworkNamespaces.missing()).as("what the network needs").isEmpty();
         List<Fault> needed = List.of(PartitionFault.ONE_ALONE, LinkFault.LOSS);
         try (Environment environment = Environment.of(home, NODES, needed);
                 ProcessCluster cluster = ProcessCluster.start(home, ClusterLayout.of(NODES, VOTERS), environment)) {

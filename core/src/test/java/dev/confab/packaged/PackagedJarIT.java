@@ -64,9 +64,6 @@ class PackagedJarIT {
     @Test
     void shouldStartInSilenceOnJdk25() throws Exception {
         Optional<Path> home = ChildJvm.jdk25();
-        if (home.isEmpty()) {
-            System.err.println("SKIPPED: no JDK 25 found; set JAVA25_HOME to test the silent start on it");
-        }
         Assumptions.assumeTrue(home.isPresent(), "no JDK 25 found; set JAVA25_HOME");
         expectSilence(ChildJvm.of(home.get()));
     }

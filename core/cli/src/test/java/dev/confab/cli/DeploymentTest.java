@@ -49,11 +49,7 @@ final class DeploymentTest {
 
     @BeforeAll
     static void requireLoopbackAddresses() {
-        if (!Deployment.isPossible()) {
-            System.out.println(
-                    "SKIPPED DeploymentTest: each pod needs a loopback address, and 127.0.0.2 cannot be bound");
-        }
-        assumeTrue(Deployment.isPossible());
+        assumeTrue(Deployment.isPossible(), "each pod needs a loopback address, and 127.0.0.2 cannot be bound");
     }
 
     @AfterEach

@@ -46,7 +46,7 @@ final class ForwardedPortIT {
     void shouldReadWaitPlanApplyRollBackAndBeDenied() throws Exception {
         assumeTrue(
                 new ProcessBuilder("sh", "-c", "command -v curl").start().waitFor() == 0,
-                "SKIPPED: curl is not installed");
+                "curl is not installed");
         TestIssuer issuer = new TestIssuer(home);
         Iterator<Integer> apiPorts = FreePorts.ports(3).iterator();
         List<Integer> used = new ArrayList<>();

@@ -24,10 +24,7 @@ public final class SmallDisk implements AutoCloseable {
 
     public static SmallDisk mount(Path place, int megabytes) {
         String failure = run("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", place.toString());
-        if (!failure.isEmpty()) {
-            System.err.println("SKIPPED, a small disk cannot be mounted: " + failure);
-        }
-        assumeTrue(failure.isEmpty(), failure);
+        assumeTrue(failure.isEmpty(), "a small disk cannot be mounted: " + failure);
         return new SmallDisk(place);
     }
 

@@ -2,7 +2,6 @@ package dev.confab.faulttest.environment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,8 +22,7 @@ final class MountedDisksTest {
 
     @BeforeEach
     void require() {
-        MountedDisks.missing().ifPresent(why -> System.out.println("SKIPPED MountedDisksTest: " + why));
-        assumeTrue(MountedDisks.missing().isEmpty());
+        MountedDisks.missing().ifPresent(Assumptions::abort);
     }
 
     @Test

@@ -1,10 +1,10 @@
 package dev.confab.faulttest.environment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -16,8 +16,7 @@ final class NetworkNamespacesTest {
 
     @BeforeEach
     void require() {
-        NetworkNamespaces.missing().ifPresent(why -> System.out.println("SKIPPED NetworkTest: " + why));
-        assumeTrue(NetworkNamespaces.missing().isEmpty());
+        NetworkNamespaces.missing().ifPresent(Assumptions::abort);
     }
 
     @Test

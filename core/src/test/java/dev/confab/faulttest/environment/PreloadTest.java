@@ -1,7 +1,6 @@
 package dev.confab.faulttest.environment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,8 +28,7 @@ final class PreloadTest {
 
     @BeforeEach
     void build() throws IOException {
-        Preload.missing().ifPresent(why -> System.out.println("SKIPPED PreloadTest: " + why));
-        assumeTrue(Preload.missing().isEmpty());
+        Preload.missing().ifPresent(Assumptions::abort);
         preload = Preload.build(home.resolve("preload"));
         Files.createDirectories(data());
         Files.write(data().resolve("file"), new byte[200]);

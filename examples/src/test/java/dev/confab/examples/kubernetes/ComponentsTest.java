@@ -148,8 +148,7 @@ final class ComponentsTest {
         try {
             return kubectl.start();
         } catch (IOException e) {
-            System.out.println("SKIPPED ComponentsTest: it needs kubectl on the PATH");
-            return abort(e.toString());
+            return abort("it needs kubectl on the PATH: " + e);
         }
     }
 }

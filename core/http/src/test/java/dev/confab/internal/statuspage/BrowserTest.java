@@ -42,10 +42,8 @@ final class BrowserTest {
     @BeforeEach
     void start() throws Exception {
         Optional<Path> chromium = Browser.find();
-        if (chromium.isEmpty()) {
-            System.err.println("SKIPPED: no Chromium found; put it on the path or name it with -Dconfab.chromium");
-        }
-        Assumptions.assumeTrue(chromium.isPresent(), "no Chromium found; name it with -Dconfab.chromium");
+        Assumptions.assumeTrue(
+                chromium.isPresent(), "no Chromium found; put it on the path or name it with -Dconfab.chromium");
         String page = "127.0.0.1:" + ports.get(3);
         orders3 = ShopNode.start(home, 2, seeds);
         orders1 = Confab.start(ShopNode.options(home, 0, seeds).statusPage(page).build());
