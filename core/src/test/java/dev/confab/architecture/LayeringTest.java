@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Internal packages name only those below them, programs the API; the engine is named in one place; protocols own no thread and no clock. */
+/**
+ * What the borders between the modules do not enforce: internal packages name only those below them, programs the API; the engine is
+ * named in one place; protocols own no thread and no clock.
+ */
 class LayeringTest {
 
     private static final Path REPOSITORY = Path.of("").toAbsolutePath().getParent();
@@ -20,7 +23,7 @@ class LayeringTest {
     @Test
     void shouldOnlyNameWhatIsAllowed() {
         // given
-        List<Source> sources = Stream.of("gossip", "core", "core/cli", "examples", "benchmarks")
+        List<Source> sources = Stream.of("gossip", "core/store", "core/raft", "core/node", "core/http", "core/spring", "core/cli", "examples", "benchmarks")
                 .flatMap(LayeringTest::mainSources)
                 .toList();
 
@@ -56,8 +59,7 @@ class LayeringTest {
         "dev.confab.internal.gossip.wire, dev.confab.internal.gossip.transport.Transport",
         "dev.confab.internal.gossip.membership, dev.confab.internal.gossip.broadcast.Broadcast",
         "dev.confab.internal.state, dev.confab.internal.replica.Replica",
-        "dev.confab.internal.replica, dev.confab.internal.raft.engine.RaftGroup",
-        "dev.confab.internal.raft.storage, dev.confab.internal.node.Node",
+        "dev.confab.internal.spring.source, dev.confab.internal.spring.update.ValueBean",
         "dev.confab.internal.node, dev.confab.Confab",
         "dev.confab.internal.journal, io.atomix.utils.serializer.Namespace",
         "dev.confab.internal.node, com.esotericsoftware.kryo.Kryo",

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Which packages are API, which are internal, and what each may name. */
+/** Which packages are API, which are internal, and what each may name within the borders of the modules. */
 public final class Layers {
 
     /** What programs use. They may name each other and internals. */
@@ -35,7 +35,8 @@ public final class Layers {
 
     /**
      * The packages under {@code dev.confab.internal}, from bottom to top: each may name those of the lines above its own, and the API
-     * except {@code dev.confab} itself, through which only {@code api} writes and {@code options} builds a node. A package that is not listed counts as part of its parent.
+     * except {@code dev.confab} itself, which is for those after {@code node}, but not for the status page, which only reads.
+     * A package that is not listed counts as part of its parent.
      */
     private static final List<Set<String>> INTERNAL = List.of(
             Set.of("access", "disk", "text"),
@@ -53,7 +54,10 @@ public final class Layers {
             Set.of("node"),
             Set.of("frontend"),
             Set.of("api", "options", "statuspage"),
-            Set.of("servers", "spring"));
+            Set.of("servers", "spring.source"),
+            Set.of("spring.actuator", "spring.rebind"),
+            Set.of("spring.update"),
+            Set.of("spring.start"));
 
     /** Programs that use Confab, and the internals that they may name: benchmarks measure some, the command line is a client of the API's operations, and seals for them. */
     private static final Map<String, Set<String>> PROGRAMS = Map.of(
@@ -86,9 +90,7 @@ public final class Layers {
             Pattern.compile("com\\.esotericsoftware\\.(?!kryo\\.kryo5(\\.|$)).*"),
             "raft",
             Pattern.compile("com\\.google\\.common(\\..*)?"),
-            "raft",
-            Pattern.compile("org\\.springframework(\\..*)?"),
-            "spring");
+            "raft");
 
     /** Stepped from outside: no thread, lock, clock, socket or random source of their own. */
     private static final Set<String> PURE = Set.of(
@@ -174,14 +176,13 @@ public final class Layers {
     private static boolean mayName(String from, String named) {
         for (Map.Entry<Pattern, String> library : LIBRARIES.entrySet()) {
             if (library.getKey().matcher(named).matches()) {
-                String home = from.equals("dev.confab.spring") ? "spring" : area(from);
-                return home.equals(library.getValue()) || program(from).isPresent();
+                return area(from).equals(library.getValue()) || program(from).isPresent();
             }
         }
         if (!named.startsWith(INTERNAL_PREFIX)) {
             return !named.equals("dev.confab")
                     || !from.startsWith(INTERNAL_PREFIX)
-                    || Set.of("api", "frontend", "options", "servers", "spring").contains(area(from));
+                    || (layer(from) > layer(INTERNAL_PREFIX + "node") && !area(from).equals("statuspage"));
         }
         Optional<String> program = program(from);
         if (program.isPresent()) {
