@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * By hand: {@code mvn -Psoak -pl gossip,core -am test -Dtest=AbsenceTest -Dminutes=10}, once for a leader and once for a
+ * By hand: {@code mvn -Psoak -pl core -am test -Dtest=AbsenceTest -Dminutes=10}, once for a leader and once for a
  * follower. Whether a voter is heard again is asked of the group: the third voter is killed, so that no write is acknowledged
  * without the one that was away.
  */

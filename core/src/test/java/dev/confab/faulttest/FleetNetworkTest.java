@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * By hand: {@code mvn -Psoak -pl gossip,core -am test -Dtest=FleetNetworkTest -Dseed=7 -Dseconds=30}. Three voters and three
+ * By hand: {@code mvn -Psoak -pl core -am test -Dtest=FleetNetworkTest -Dseed=7 -Dseconds=30}. Three voters and three
  * nodes that do not vote, each on a network of its own; all clients and checkers of the other rounds.
  */
 @Tag("soak")

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** By hand: {@code mvn -Psoak -pl gossip,core -am test -Dtest=SaturationTest -Dminutes=10}. */
+/** By hand: {@code mvn -Psoak -pl core -am test -Dtest=SaturationTest -Dminutes=10}. */
 @Tag("soak")
 final class SaturationTest {
 

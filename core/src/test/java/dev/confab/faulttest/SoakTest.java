@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Rounds by hand: {@code mvn -Psoak -pl gossip,core -am test -Dtest=SoakTest -Dminutes=30 -Dseed=7 -Dfaults=mixed}. Ends after
+ * Rounds by hand: {@code mvn -Psoak -pl core -am test -Dtest=SoakTest -Dminutes=30 -Dseed=7 -Dfaults=mixed}. Ends after
  * {@code minutes} or {@code rounds}, whichever comes first; the seed of round n is {@code seed + n}. After a violation the
  * rounds go on with a new cluster, so that one hole does not hide the next; else the JVMs are kept. With {@code -Devery=20} a
  * round begins every 20 seconds and strikes once: {@code -Dfaults=all -Devery=20 -Dminutes=30} is the long soak. {@code -Dsecured=true}

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * By hand: {@code mvn -Psoak -pl gossip,core -am test -Dtest=StartTest -Dtries=50}. Times run from the start of the first JVM
+ * By hand: {@code mvn -Psoak -pl core -am test -Dtest=StartTest -Dtries=50}. Times run from the start of the first JVM
  * to the first acknowledged write.
  */
 @Tag("soak")
