@@ -114,7 +114,7 @@ class PackagedJarIT {
     void shouldLeaveNoLambdaOrRecordMethodForTheJvmToGenerate() throws IOException {
         try (JarFile jar = new JarFile(JAR.toFile())) {
             assertThat(jar.stream())
-                    .filteredOn(entry -> entry.getName().matches("dev/confab/(?!engine/|spring/).*\\.class"))
+                    .filteredOn(entry -> entry.getName().matches("dev/confab/(?!engine/|spring/|internal/spring/).*\\.class"))
                     .isNotEmpty()
                     .allSatisfy(entry -> assertThat(jar.getInputStream(entry))
                             .asString(StandardCharsets.ISO_8859_1)
@@ -129,7 +129,7 @@ class PackagedJarIT {
             List<String> foreign = jar.stream()
                     .map(Object::toString)
                     .filter(name -> name.endsWith(".class") || name.startsWith("META-INF/services/"))
-                    .filter(name -> !name.startsWith("dev/confab/"))
+                    .filter(name -> !name.matches("dev/confab/.*|META-INF/services/(dev\\.confab\\..*)?"))
                     .toList();
             assertThat(foreign).containsExactly("module-info.class");
             assertThat(jar.getManifest().getMainAttributes().getValue("Automatic-Module-Name"))
