@@ -73,18 +73,19 @@
     <spring-framework.version>7.0.10</spring-framework.version>
     <tink.version>1.24.0</tink.version>
 
-    <!-- Rounds under faults run by hand only: -Psoak. -->
+    <!-- Slow tests run with -Pslow, and rounds under faults by hand with -Psoak. -->
     <confab.tests/>
-    <confab.tests.excluded>soak | cluster</confab.tests.excluded>
-    <!-- -Pslow runs the slow ones too. -->
-    <confab.tests.cluster>cluster &amp; !slow</confab.tests.cluster>
+    <confab.tests.excluded>soak | (cluster &amp; (slow | alone))</confab.tests.excluded>
     <confab.tests.log-to-files>true</confab.tests.log-to-files>
+    <!-- Real nodes mostly wait, so more tests run at once than there are cores. -->
     <confab.tests.forks>4</confab.tests.forks>
-    <confab.tests.alone.phase>none</confab.tests.alone.phase>
+    <confab.tests.slow.phase>none</confab.tests.slow.phase>
     <!-- The code of most tests is seldom hot, so the optimizing compiler would only take a core from them. -->
     <confab.tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</confab.tests.jvm>
-    <confab.tests.unit.jvm>${confab.tests.jvm} -XX:+UseSerialGC</confab.tests.unit.jvm>
-    <!-- The same order in every clone. This one begins with the longest tests, those of upgrades. -->
+    <confab.tests.default.jvm>${confab.tests.jvm} ${confab.tests.gc}</confab.tests.default.jvm>
+    <!-- Modules without clusters take the serial collector: it is cheaper, and its pauses cause no election there. -->
+    <confab.tests.gc/>
+    <!-- The same order in every clone. In core this one begins with the longest tests, those of upgrades. -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
 
     <!-- Set by the modules whose classes are rewritten, see CONTRIBUTING.md. -->
@@ -417,27 +418,27 @@
               <configuration>
                 <groups>${confab.tests}</groups>
                 <excludedGroups>${confab.tests.excluded}</excludedGroups>
-                <argLine>${confab.tests.unit.jvm}</argLine>
-                <forkCount>3</forkCount>
+                <argLine>${confab.tests.default.jvm}</argLine>
+                <forkCount>${confab.tests.forks}</forkCount>
               </configuration>
             </execution>
             <execution>
-              <!-- Real nodes mostly wait, so more of their tests run at once than there are cores. -->
               <id>cluster</id>
+              <phase>${confab.tests.slow.phase}</phase>
               <goals>
                 <goal>test</goal>
               </goals>
               <configuration>
                 <argLine>${confab.tests.jvm}</argLine>
                 <forkCount>${confab.tests.forks}</forkCount>
-                <groups>${confab.tests.cluster}</groups>
+                <groups>cluster</groups>
                 <excludedGroups>soak | alone</excludedGroups>
               </configuration>
             </execution>
             <execution>
               <!-- These check how soon something happens, and have the machine to themselves. All are slow. -->
               <id>alone</id>
-              <phase>${confab.tests.alone.phase}</phase>
+              <phase>${confab.tests.slow.phase}</phase>
               <goals>
                 <goal>test</goal>
               </goals>
@@ -748,8 +749,8 @@
       <id>oldest</id>
       <properties>
         <maven.main.skip>true</maven.main.skip>
-        <confab.tests>netty</confab.tests>
-        <confab.tests.cluster>cluster &amp; (netty | slow)</confab.tests.cluster>
+        <confab.tests>netty | (cluster &amp; slow)</confab.tests>
+        <confab.tests.excluded>soak | alone</confab.tests.excluded>
         <!-- Upgrades take too long to run twice, and the profile older-spring-boot runs the tests of Spring. -->
         <surefire.excludes>dev/confab/upgrade/**,dev/confab/**/spring/**,**/*$*</surefire.excludes>
         <mdep.skip>true</mdep.skip>
@@ -757,12 +758,12 @@
       </properties>
     </profile>
     <profile>
-      <!-- All tests but the rounds under faults. Unit tests get the optimizing compiler, which finds other races. -->
+      <!-- All tests but the rounds under faults. Those without a cluster run apart, with the optimizing compiler, which finds other races. -->
       <id>slow</id>
       <properties>
-        <confab.tests.cluster>cluster</confab.tests.cluster>
-        <confab.tests.alone.phase>test</confab.tests.alone.phase>
-        <confab.tests.unit.jvm/>
+        <confab.tests.excluded>soak | cluster</confab.tests.excluded>
+        <confab.tests.slow.phase>test</confab.tests.slow.phase>
+        <confab.tests.default.jvm/>
       </properties>
     </profile>
     <profile>
@@ -774,8 +775,7 @@
         </property>
       </activation>
       <properties>
-        <confab.tests.cluster>cluster</confab.tests.cluster>
-        <confab.tests.alone.phase>test</confab.tests.alone.phase>
+        <confab.tests.excluded>soak</confab.tests.excluded>
         <confab.tests.log-to-files>false</confab.tests.log-to-files>
       </properties>
     </profile>
@@ -785,7 +785,6 @@
       <properties>
         <confab.tests>soak</confab.tests>
         <confab.tests.excluded/>
-        <confab.tests.cluster>never</confab.tests.cluster>
         <confab.tests.log-to-files>false</confab.tests.log-to-files>
         <skipITs>true</skipITs>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>

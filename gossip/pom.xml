@@ -17,6 +17,7 @@
   <properties>
     <confab.module>dev.confab.gossip</confab.module>
     <confab.desugar.phase>process-test-classes</confab.desugar.phase>
+    <confab.tests.gc>-XX:+UseSerialGC</confab.tests.gc>
   </properties>
 
   <dependencies>

@@ -118,6 +118,7 @@
               <test>SpringCloudTest, LiveEqualsFreshTest</test>
               <reportNameSuffix>spring-cloud</reportNameSuffix>
               <argLine>${confab.tests.jvm} -Dconfab.spring-cloud=true -Dsimulation.seeds=1</argLine>
+              <forkCount>2</forkCount>
               <additionalClasspathDependencies>
                 <additionalClasspathDependency>
                   <groupId>org.springframework.cloud</groupId>
