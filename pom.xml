@@ -741,6 +741,7 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <skipITs>true</skipITs>
         <forbiddenapis.skip>true</forbiddenapis.skip>
       </properties>
     </profile>
@@ -776,6 +777,7 @@
       </activation>
       <properties>
         <confab.tests.excluded>soak</confab.tests.excluded>
+        <confab.tests.slow.phase>none</confab.tests.slow.phase>
         <confab.tests.log-to-files>false</confab.tests.log-to-files>
       </properties>
     </profile>
@@ -897,9 +899,9 @@
             <configuration>
               <!-- On the class path, as the sources are compiled. -->
               <legacyMode>true</legacyMode>
-              <!-- The API alone: without the internals, and without the classes of the engine. A star stands for one level. -->
+              <!-- The API alone: without the internals, and without the classes of the engine. -->
               <sourcepath>${confab.javadoc.sources}</sourcepath>
-              <excludePackageNames>dev.confab.internal.*:dev.confab.internal.*.*:com:com.*:io:io.*</excludePackageNames>
+              <excludePackageNames>dev.confab.internal.*:com.*:io.*</excludePackageNames>
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
               <quiet>true</quiet>

@@ -377,9 +377,9 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <!-- An earlier build may have copied other sources, or other versions of these jars. -->
+            <!-- An earlier build may have copied other sources or other versions of these jars, or compiled 0.4.0 here. -->
             <id>earlier-copies</id>
-            <phase>prepare-package</phase>
+            <phase>initialize</phase>
             <goals>
               <goal>clean</goal>
             </goals>
@@ -391,6 +391,9 @@
                 </fileset>
                 <fileset>
                   <directory>${project.build.directory}/sources</directory>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.outputDirectory}</directory>
                 </fileset>
               </filesets>
             </configuration>
@@ -467,7 +470,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <configuration>
-          <skip>${maven.test.skip}</skip>
+          <skip>${skipITs}</skip>
         </configuration>
         <executions>
           <execution>

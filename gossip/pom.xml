@@ -122,7 +122,7 @@
 
   <profiles>
     <profile>
-      <!-- The benchmarks still need the simulator. The compiler finds what these two classes use. -->
+      <!-- The benchmarks still need the simulator. The compiler finds what these classes use. -->
       <id>skip-tests</id>
       <activation>
         <property>
@@ -138,6 +138,7 @@
             <configuration>
               <skip>false</skip>
               <testIncludes>
+                <testInclude>**/fixtures/WideAreaNetwork.java</testInclude>
                 <testInclude>**/simulation/Fleet.java</testInclude>
                 <testInclude>**/simulation/WholeFleet.java</testInclude>
               </testIncludes>

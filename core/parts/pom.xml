@@ -46,7 +46,7 @@
       <scope>test</scope>
     </dependency>
 
-    <!-- Optional libraries. The part that uses one declares it as provided, so no other part can compile against it. -->
+    <!-- Optional libraries, for tests only. A part whose main code uses one declares it again as provided. -->
     <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>

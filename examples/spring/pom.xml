@@ -127,7 +127,7 @@
         <artifactId>spring-boot-maven-plugin</artifactId>
         <version>${application.spring-boot.version}</version>
         <configuration>
-          <!-- Inside the jar of confab-core too, but this build compiles against them until that jar is made. -->
+          <!-- Already inside the jar of confab-core. -->
           <excludeGroupIds>dev.confab.parts</excludeGroupIds>
         </configuration>
         <executions>

@@ -24,7 +24,7 @@ class ApiSignatureTest {
     @Test
     void shouldNameNoInternalType() {
         // given
-        List<Class<?>> types = Stream.of("gossip", "core/store", "core/node", "core/spring")
+        List<Class<?>> types = Stream.of("gossip", "core/store", "core/node", "core/http", "core/spring")
                 .flatMap(ApiSignatureTest::topLevelTypes)
                 .flatMap(ApiSignatureTest::visibleTypes)
                 .toList();

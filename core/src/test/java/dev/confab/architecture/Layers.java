@@ -35,7 +35,7 @@ public final class Layers {
 
     /**
      * The packages under {@code dev.confab.internal}, from bottom to top: each may name those of the lines above its own, and the API
-     * except {@code dev.confab} itself, which is for those after {@code node}, but not for the status page, which only reads.
+     * except {@code dev.confab} itself. Only packages after {@code node}, except {@code statuspage}, may name that.
      * A package that is not listed counts as part of its parent.
      */
     private static final List<Set<String>> INTERNAL = List.of(

@@ -7,17 +7,16 @@ import java.nio.charset.StandardCharsets;
 /** What an example prints. */
 final class Printed {
 
-    private static final PrintStream OUT = System.out;
-
     private Printed() {}
 
     static String by(Runnable example) {
+        PrintStream original = System.out;
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
         try {
             example.run();
         } finally {
-            System.setOut(OUT);
+            System.setOut(original);
         }
         return printed.toString(StandardCharsets.UTF_8);
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Prints the catch table, see {@code docs/internals/testing.md}: {@code mvn -Psoak -pl core -am test
+ * Prints the catch table, see {@code docs/internals/testing.md}: {@code mvn -Psoak -pl core/raft -am test
  * -Dtest=CatchTableTest -Dsurefire.failIfNoSpecifiedTests=false -Dseed=7 -Drounds=10 -Drows=VOTES,HANGING}.
  */
 @Tag("soak")

@@ -31,7 +31,9 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
     /** Its name in the environment. */
     public static final String NAME = "confab";
 
-    public static final String BEAN = "confabPropertyChanges";
+
+    /** Named after {@link PropertyChanges}, as which the source is injected. */
+    public static final String BEAN_NAME = "confabPropertyChanges";
 
     private static final Log LOG = SpringLog.of(ConfabPropertySource.class);
 

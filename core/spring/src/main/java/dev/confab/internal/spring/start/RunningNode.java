@@ -170,7 +170,7 @@ public final class RunningNode {
     public void addTo(ConfigurableApplicationContext context, DisposableBean onDestroy) {
         DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
         beans.registerSingleton(CONFAB_BEAN, confab);
-        beans.registerSingleton(ConfabPropertySource.BEAN, properties);
+        beans.registerSingleton(ConfabPropertySource.BEAN_NAME, properties);
         beans.registerSingleton(NODE_BEAN, this);
         beans.registerDisposableBean(NODE_BEAN, onDestroy);
     }

@@ -50,7 +50,7 @@ public final class FixedConditions implements BeanFactoryPostProcessor {
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
         ConfigurableEnvironment environment = beans.getBean("environment", ConfigurableEnvironment.class);
-        if (beans.getSingleton(ConfabPropertySource.BEAN) instanceof ConfabPropertySource source) {
+        if (beans.getSingleton(ConfabPropertySource.BEAN_NAME) instanceof ConfabPropertySource source) {
             Map<String, List<PropertyReader>> conditions = PropertyCondition.in(beans);
             source.listen(changed -> warn(conditions, changed, environment));
             warn(conditions, List.of(source.getPropertyNames()), environment);
