@@ -252,15 +252,15 @@ final class BroadcastSimulation {
                 WireReader reader = WireReader.of(bytes);
                 reader.readByte();
                 Head head = HeadCodec.read(reader);
-                trace.add(network.now(), number, "told " + head + " by " + from);
+                trace.add(network.now(), number, () -> "told " + head + " by " + from);
                 send(
                         role.isProtected()
                                 ? broadcast.onMissing(sender, head, network.now())
                                 : broadcast.onHead(from, head, network.now()));
             } else {
                 BroadcastMessage message = BroadcastCodec.decode(bytes);
-                trace.add(
-                        network.now(), number, "at " + log.head() + " got from " + from + " " + words(message, bytes));
+                Head own = log.head();
+                trace.add(network.now(), number, () -> "at " + own + " got from " + from + " " + words(message, bytes));
                 if (message instanceof Signed signed && source.role.isTruthful()) {
                     lastSigned = signed;
                 }
@@ -285,19 +285,22 @@ final class BroadcastSimulation {
             network.send(number, to, bytes, bytes.length, 0);
         }
 
+        /** Runs millions of times, too often for AssertJ. */
         private void check() {
             if (!role.isTruthful()) {
                 return;
             }
             Head head = log.head();
-            assertThat(head.isBehind(seen))
-                    .as("%s went back from %s to %s", name, seen, head)
-                    .isFalse();
+            if (head.isBehind(seen)) {
+                throw new AssertionError(name + " went back from " + seen + " to " + head);
+            }
             seen = head;
             Chain expected = head.revision() == 0
                     ? Chain.EMPTY
                     : truth.getOrDefault(head.epoch(), Map.of()).get(head.revision());
-            assertThat(head.chain()).as("%s at %s", name, head).isEqualTo(expected);
+            if (!head.chain().equals(expected)) {
+                throw new AssertionError(name + " is at " + head + ", but the true chain is " + expected);
+            }
         }
     }
 
@@ -365,7 +368,7 @@ final class BroadcastSimulation {
         Entry entry = leader.log.following(bytes, epoch);
         leader.log.offer(entry);
         record(entry.head());
-        trace.add(network.now(), leader.number, "commits " + entry);
+        trace.add(network.now(), leader.number, () -> "commits " + entry);
         keepSafe(leader);
         leader.send(leader.broadcast.onCommitted(List.of(entry), network.now()));
     }
@@ -398,7 +401,7 @@ final class BroadcastSimulation {
             if (random.nextInt(150) == 0) {
                 boolean isEmptied = random.nextInt(4) == 0;
                 nodes.set(node.number, new Node(node.number, node.role, isEmptied ? new SimulatedLog() : node.onDisk));
-                trace.add(network.now(), node.number, isEmptied ? "starts empty" : "starts anew");
+                trace.add(network.now(), node.number, () -> isEmptied ? "starts empty" : "starts anew");
             }
             if (random.nextInt(200) == 0) {
                 network.pause(node.number, network.now() + random.nextInt(2_000) * Network.MILLI);

@@ -25,33 +25,30 @@ class BroadcastSimulationTest {
     private static final int STEPS_PER_ROUND = 20;
 
     @Test
-    void shouldKeepOneOrderUnderFaults() {
+    void shouldKeepOneOrderUnderFaultsAndConvergeWithinRoundsOnceTheyStop() {
         Seeds.each(SEEDS, seed -> {
             // given // when what must never happen is checked with each message
             BroadcastSimulation simulation = stormy(seed, 2);
             // then equal heads have equal histories: each is the true one
-            assertThat(simulation.trace.all()).isNotEmpty();
+            assertThat(simulation.trace.size()).isPositive();
+            if (seed % 5 == 0) { // takes longer than the faults
+                assertConverges(simulation);
+            }
         });
     }
 
-    @Test
-    void shouldConvergeWithinRoundsOnceTheFaultsStop() {
-        Seeds.each(SEEDS / 5, seed -> {
-            // given
-            BroadcastSimulation simulation = stormy(seed, 2);
-            // when commits go on for a while in calm weather
-            simulation.calmDown();
-            for (int i = 0; i < 2 * STEPS_PER_ROUND; i++) {
-                simulation.step(0.3);
-            }
-            for (int i = 0; i < ROUNDS_TO_CONVERGE * STEPS_PER_ROUND; i++) {
-                simulation.step(0);
-            }
-            // then
-            simulation.nodes.forEach(node -> assertThat(node.log.head())
-                    .as("%s, last events:%n%s", node.name, String.join("\n", simulation.trace.last(node.number, 15)))
-                    .isEqualTo(simulation.last()));
-        });
+    /** Commits go on for a while without faults. */
+    private static void assertConverges(BroadcastSimulation simulation) {
+        simulation.calmDown();
+        for (int i = 0; i < 2 * STEPS_PER_ROUND; i++) {
+            simulation.step(0.3);
+        }
+        for (int i = 0; i < ROUNDS_TO_CONVERGE * STEPS_PER_ROUND; i++) {
+            simulation.step(0);
+        }
+        simulation.nodes.forEach(node -> assertThat(node.log.head())
+                .as(() -> node.name + ", last events:\n" + String.join("\n", simulation.trace.last(node.number, 15)))
+                .isEqualTo(simulation.last()));
     }
 
     /** Each step checks that such a node has a prefix of the true log and reports no clash. The liars never stop. */
@@ -87,10 +84,9 @@ class BroadcastSimulationTest {
 
     @Test
     void shouldRepeatARunToTheBit() {
-        String once = stormy(7, 3).trace.digest();
-        assertThat(stormy(7, 3).trace.digest()).isEqualTo(once);
-        assertThat(stormy(7, 3).trace.all()).isEqualTo(stormy(7, 3).trace.all());
-        assertThat(stormy(8, 3).trace.digest()).isNotEqualTo(once);
+        List<String> once = stormy(7, 3).trace.all();
+        assertThat(stormy(7, 3).trace.all()).isEqualTo(once);
+        assertThat(stormy(8, 3).trace.all()).isNotEqualTo(once);
     }
 
     private static BroadcastSimulation stormy(long seed, int phases) {

@@ -7,8 +7,7 @@ import dev.confab.internal.gossip.broadcast.Entry;
 import dev.confab.internal.gossip.broadcast.EntryLog;
 import dev.confab.internal.gossip.broadcast.EntrySnapshot;
 import dev.confab.internal.gossip.broadcast.SnapshotBytes;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,6 +17,8 @@ import java.util.Optional;
 public final class SimulatedLog implements EntryLog {
 
     public static final int ENTRIES_KEPT = 40;
+
+    private static final long FNV_PRIME = 0x100000001b3L;
 
     private Head head = Head.EMPTY;
     private final List<Entry> entries = new ArrayList<>();
@@ -119,13 +120,16 @@ public final class SimulatedLog implements EntryLog {
         }
     }
 
+    /** FNV-1a on each quarter of the chain. Nobody searches for collisions here, and SHA-256 is a fifth of a simulation. */
     private static Chain chain(Chain before, byte[] bytes) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(before.bytes());
-            return Chain.of(digest.digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
+        ByteBuffer chain = ByteBuffer.wrap(before.bytes());
+        for (int at = 0; at < Chain.BYTES; at += Long.BYTES) {
+            long hash = (chain.getLong(at) + 1 + at) * FNV_PRIME;
+            for (byte each : bytes) {
+                hash = (hash ^ (each & 0xff)) * FNV_PRIME;
+            }
+            chain.putLong(at, hash ^ (hash >>> 32));
         }
+        return Chain.of(chain.array());
     }
 }
