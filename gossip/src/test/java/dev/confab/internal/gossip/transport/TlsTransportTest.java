@@ -124,9 +124,9 @@ class TlsTransportTest extends TransportContract {
     /** Proves that a certificate for servers only is refused where it is read, and not by every second connection. */
     @Test
     void shouldRefuseACertificateThatIsNotForBothSides() {
-        authority.selfSigned("server", "eku=serverAuth");
-        authority.selfSigned("encipher", "ku=keyEncipherment", "eku=serverAuth,clientAuth");
-        authority.selfSigned("both", "ku=digitalSignature", "eku=serverAuth,clientAuth");
+        authority.selfSigned("server", "extendedKeyUsage=serverAuth");
+        authority.selfSigned("encipher", "keyUsage=keyEncipherment", "extendedKeyUsage=serverAuth,clientAuth");
+        authority.selfSigned("both", "keyUsage=digitalSignature", "extendedKeyUsage=serverAuth,clientAuth");
 
         assertThatThrownBy(() -> pem("server"))
                 .isInstanceOf(IllegalArgumentException.class)
