@@ -10,8 +10,6 @@ import dev.confab.internal.gossip.wire.SupportedRules;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,73 +22,88 @@ final class SlowTransferTest {
     private static final Duration DEADLINE = Duration.ofSeconds(2);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private final WideAreaNetwork network = new WideAreaNetwork();
-    private final Transport client = start("eu-1");
-    private final Transport server = start("us-1");
-    private final Address address =
-            Address.parse(network.relay("us-1", server.advertised().toString()));
-
-    private static Transport start(String node) {
-        return NettyTransport.start(TransportOptions.builder("shop", PeerId.of(node))
-                .supportedRules(new SupportedRules(5, "0.4.0"))
-                .traffic(Traffic::valueOf)
-                .build());
-    }
-
-    @BeforeEach
-    void connect() {
-        network.relay("eu-1", client.advertised().toString());
-        network.shape(Duration.ZERO, 50_000);
-        for (Traffic traffic : Traffic.values()) {
-            server.onRequest(
-                    traffic.name(),
-                    (from, payload) -> CompletableFuture.completedFuture(payload.length == 1 ? LARGE : SMALL));
-        }
-        client.request(address, "CONSENSUS", SMALL, PATIENCE).join();
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        client.close();
-        server.close();
-        network.close();
-    }
-
+    /** The request and the reply have a link each, so that their six seconds pass together. */
     @Test
-    void shouldExtendOnlyTheDeadlineOfBulkAndLetConsensusOvertake() {
-        CompletableFuture<byte[]> bulk = request(Traffic.BULK, LARGE);
-        CompletableFuture<byte[]> ordinary = request(Traffic.ORDINARY, SMALL);
+    void shouldWaitForASlowBulkRequestOrReplyAndLetConsensusOvertake() throws IOException {
+        try (Link up = new Link();
+                Link down = new Link()) {
+            CompletableFuture<byte[]> reply = down.request(Traffic.BULK, new byte[1]);
+            down.awaitProgress();
+            assertThat(down.client.transfers().isReceiving()).isFalse();
+
+            assertExtendsOnlyTheDeadlineOfBulk(up);
+
+            assertThat(reply).succeedsWithin(PATIENCE).isEqualTo(LARGE);
+        }
+    }
+
+    private static void assertExtendsOnlyTheDeadlineOfBulk(Link link) {
+        CompletableFuture<byte[]> bulk = link.request(Traffic.BULK, LARGE);
+        CompletableFuture<byte[]> ordinary = link.request(Traffic.ORDINARY, SMALL);
         assertThat(ordinary).failsWithin(PATIENCE);
 
-        assertThat(request(Traffic.CONSENSUS, SMALL).thenApply(answer -> bulk.isDone()))
+        assertThat(link.request(Traffic.CONSENSUS, SMALL).thenApply(answer -> bulk.isDone()))
                 .succeedsWithin(PATIENCE)
                 .isEqualTo(false);
-        assertThat(client.transfers().isProgressing(address, Traffic.CONSENSUS)).isFalse();
+        assertThat(link.client.transfers().isProgressing(link.address, Traffic.CONSENSUS))
+                .isFalse();
         assertThat(bulk).succeedsWithin(PATIENCE);
     }
 
     @Test
-    void shouldWaitForASlowReply() {
-        CompletableFuture<byte[]> reply = request(Traffic.BULK, new byte[1]);
+    void shouldGiveUpATransferThatStalls() throws IOException {
+        try (Link link = new Link()) {
+            CompletableFuture<byte[]> bulk = link.request(Traffic.BULK, LARGE);
+            link.awaitProgress();
 
-        await().atMost(PATIENCE).until(() -> client.transfers().isProgressing(address));
-        assertThat(client.transfers().isReceiving()).isFalse();
-        assertThat(reply).succeedsWithin(PATIENCE).isEqualTo(LARGE);
+            assertThat(link.server.transfers().isReceiving()).isTrue();
+            link.network.cut("eu", "us");
+
+            assertThat(bulk).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(TransportException.class);
+            await().atMost(PATIENCE).until(() -> !link.server.transfers().isReceiving());
+        }
     }
 
-    @Test
-    void shouldGiveUpATransferThatStalls() {
-        CompletableFuture<byte[]> bulk = request(Traffic.BULK, LARGE);
-        await().atMost(PATIENCE).until(() -> client.transfers().isProgressing(address));
+    /** The server answers a request of one byte with the large payload. */
+    private static final class Link implements AutoCloseable {
 
-        assertThat(server.transfers().isReceiving()).isTrue();
-        network.cut("eu", "us");
+        final WideAreaNetwork network = new WideAreaNetwork();
+        final Transport client = start("eu-1");
+        final Transport server = start("us-1");
+        final Address address =
+                Address.parse(network.relay("us-1", server.advertised().toString()));
 
-        assertThat(bulk).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(TransportException.class);
-        await().atMost(PATIENCE).until(() -> !server.transfers().isReceiving());
-    }
+        Link() {
+            network.relay("eu-1", client.advertised().toString());
+            network.shape(Duration.ZERO, 50_000);
+            for (Traffic traffic : Traffic.values()) {
+                server.onRequest(
+                        traffic.name(),
+                        (from, payload) -> CompletableFuture.completedFuture(payload.length == 1 ? LARGE : SMALL));
+            }
+            client.request(address, "CONSENSUS", SMALL, PATIENCE).join();
+        }
 
-    private CompletableFuture<byte[]> request(Traffic traffic, byte[] payload) {
-        return client.request(address, traffic.name(), payload, DEADLINE);
+        private static Transport start(String node) {
+            return NettyTransport.start(TransportOptions.builder("shop", PeerId.of(node))
+                    .supportedRules(new SupportedRules(5, "0.4.0"))
+                    .traffic(Traffic::valueOf)
+                    .build());
+        }
+
+        CompletableFuture<byte[]> request(Traffic traffic, byte[] payload) {
+            return client.request(address, traffic.name(), payload, DEADLINE);
+        }
+
+        void awaitProgress() {
+            await().atMost(PATIENCE).until(() -> client.transfers().isProgressing(address));
+        }
+
+        @Override
+        public void close() throws IOException {
+            client.close();
+            server.close();
+            network.close();
+        }
     }
 }

@@ -96,15 +96,6 @@ class StrangerTest {
     }
 
     @Test
-    void shouldHangUpOnOneWhoSaysNothing() throws IOException {
-        restartWithShortTimeout();
-        try (RawPeer stranger = dial()) {
-            assertThat(stranger.isHungUpOn()).isTrue();
-        }
-        assertOneLine("it said no hello within PT2S");
-    }
-
-    @Test
     void shouldHangUpOnOneWhoBeginsWithAMessage() throws IOException {
         try (RawPeer stranger = dial()) {
             stranger.write(new Frame.Message("echo", new byte[3]));
@@ -154,13 +145,13 @@ class StrangerTest {
     }
 
     @Test
-    void shouldSayNothingOfAHealthCheckThatHangsUp() throws IOException {
+    void shouldHangUpOnOneWhoSaysNothingAndLogNoHealthCheck() throws IOException {
         restartWithShortTimeout();
         dial().close();
         try (RawPeer stranger = dial()) { // Those who come later are served later: by then the first is done with.
             assertThat(stranger.isHungUpOn()).isTrue();
         }
-        assertOneLine("it said no hello");
+        assertOneLine("it said no hello within PT2S");
     }
 
     @Test
