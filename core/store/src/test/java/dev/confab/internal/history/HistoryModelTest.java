@@ -33,7 +33,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("deterministic")
 class HistoryModelTest {
 
-    private static final int STEPS = 3_000;
+    private static final int STEPS = 1_000;
+
+    /** The limits on bytes and the rare jumps need more. */
+    private static final int STEPS_TO_FILL_FILES = 3_000;
 
     /** Changes no key, so nothing is before it. */
     private static final long FOUNDING = 1;
@@ -47,6 +50,8 @@ class HistoryModelTest {
     private Random random = new Random(0);
     private long copied;
     private boolean jumps;
+    private int cleanRestarts;
+    private int restartsFromAnOlderCopy;
 
     @ParameterizedTest
     @ValueSource(longs = {1})
@@ -82,6 +87,7 @@ class HistoryModelTest {
             long kept = shop.changesSince(namespace, shop.history().oldestReadable(namespace));
             assertThat(kept).isEqualTo(Math.min(80, shop.changesSince(namespace, 0)));
         }
+        assertThat(NAMESPACES).allMatch(namespace -> shop.changesSince(namespace, 0) > 2 * 80, "turned over twice");
     }
 
     @ParameterizedTest
@@ -100,6 +106,8 @@ class HistoryModelTest {
             check(shop, seed);
             assertThat(shop.history().oldestReadable(any(NAMESPACES))).isLessThanOrEqualTo(FOUNDING);
         }
+        assertThat(cleanRestarts).isGreaterThanOrEqualTo(10);
+        assertThat(restartsFromAnOlderCopy).isGreaterThanOrEqualTo(10);
     }
 
     @ParameterizedTest
@@ -110,7 +118,7 @@ class HistoryModelTest {
         jumps = true;
         Shop shop = new Shop(directory, HistoryOptions.DEFAULT.commits(400).bytes(1 << 16));
 
-        for (int step = 0; step < STEPS; step++) {
+        for (int step = 0; step < STEPS_TO_FILL_FILES; step++) {
             // when
             change(shop);
             restartNowAndThen(shop);
@@ -129,7 +137,7 @@ class HistoryModelTest {
         jumps = true;
         Shop shop = new Shop(directory, HistoryOptions.DEFAULT.bytes(1 << 17));
 
-        for (int step = 0; step < STEPS; step++) {
+        for (int step = 0; step < STEPS_TO_FILL_FILES; step++) {
             // when
             change(shop);
             restartNowAndThen(shop);
@@ -183,6 +191,11 @@ class HistoryModelTest {
         }
         if (what == 0 || what == 5) {
             shop.reopen(copied);
+            if (copied == shop.revision()) {
+                cleanRestarts++;
+            } else {
+                restartsFromAnOlderCopy++;
+            }
         }
     }
 

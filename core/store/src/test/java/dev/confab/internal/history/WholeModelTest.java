@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("deterministic")
 class WholeModelTest {
 
-    private static final int STEPS = 10_000;
+    /** Each restart reads all commits so far, so many short runs cost less than a long one. */
+    private static final int STEPS = 1_250;
     private static final List<String> NAMESPACES = List.of("prod/orders", "prod/billing", "test/orders");
     private static final HistoryOptions AMPLE = HistoryOptions.DEFAULT.commits(1_000_000);
     private static final Epoch EPOCH = new Epoch(1, 7);
@@ -69,6 +71,7 @@ class WholeModelTest {
     private final TreeMap<Instant, Due> due = new TreeMap<>();
     private final Map<String, Long> floors = new HashMap<>();
     private final List<Set<String>> changed = new ArrayList<>();
+    private final Set<Situation> reached = EnumSet.noneOf(Situation.class);
     private long base;
     private StateMachine machine = new StateMachine();
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
@@ -85,8 +88,20 @@ class WholeModelTest {
         record Scheduled(List<Operation> operations) implements Due {}
     }
 
+    /** What each run must reach, beside the operations that are drawn directly. */
+    private enum Situation {
+        FELL_BACK,
+        SCHEDULE_RAN,
+        TEMPORARY_OVER_TEMPORARY,
+        TEMPORARY_ENDED_BY_A_CHANGE,
+        COMPACTED,
+        COMPACTION_IGNORED,
+        RESTARTED_WHILE_PENDING,
+        RESTARTED_AFTER_COMPACTION
+    }
+
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void shouldEqualAListOfMaps(long seed) {
         // given
         random = new Random(seed);
@@ -114,6 +129,7 @@ class WholeModelTest {
             // then
             check("seed " + seed + ", step " + step + ", " + lastChange);
         }
+        assertThat(reached).containsExactly(Situation.values());
     }
 
     private void change(int kind) {
@@ -210,8 +226,10 @@ class WholeModelTest {
             Due first = due.pollFirstEntry().getValue();
             Map<String, SortedMap<String, String>> next = copy();
             if (first instanceof Due.FallBack back) {
+                reached.add(Situation.FELL_BACK);
                 put(back.namespace(), back.key(), back.beneath(), next);
             } else if (first instanceof Due.Scheduled scheduled) {
+                reached.add(Situation.SCHEDULE_RAN);
                 scheduled.operations().forEach(operation -> carryOut(operation, next));
             }
             send(new Command.Tick(), next);
@@ -238,6 +256,7 @@ class WholeModelTest {
         raised.entrySet()
                 .removeIf(each -> !each.getKey().equals(SystemNamespaces.ALL_NAMESPACES) && each.getValue() <= ofAll);
         boolean isForward = !raised.equals(floors);
+        reached.add(isForward ? Situation.COMPACTED : Situation.COMPACTION_IGNORED);
         long before = revision();
         send(new Command.Compact(store, asked), copy());
         assertThat(revision()).as(lastChange).isEqualTo(isForward ? before + 1 : before);
@@ -262,9 +281,17 @@ class WholeModelTest {
 
     private void startAgain() {
         lastChange = "start again";
+        reachedIf(!due.isEmpty(), Situation.RESTARTED_WHILE_PENDING);
+        reachedIf(base > 1, Situation.RESTARTED_AFTER_COMPACTION);
         machine = StateMachineCodec.decode(StateMachineCodec.encode(machine));
         history.close();
         history = History.in(directory, NODE, AMPLE, machine.state(), WholeModelTest::never);
+    }
+
+    private void reachedIf(boolean condition, Situation situation) {
+        if (condition) {
+            reached.add(situation);
+        }
     }
 
     private void check(String when) {
@@ -389,6 +416,7 @@ class WholeModelTest {
     /** Whoever changes a key ends the temporary value on it. */
     private void put(
             String namespace, String key, @Nullable String value, Map<String, SortedMap<String, String>> next) {
+        reachedIf(isTemporary(namespace, key), Situation.TEMPORARY_ENDED_BY_A_CHANGE);
         due.values()
                 .removeIf(each -> each instanceof Due.FallBack back
                         && back.namespace().equals(namespace)
@@ -407,6 +435,7 @@ class WholeModelTest {
             if (each instanceof Due.FallBack back
                     && back.namespace().equals(namespace)
                     && back.key().equals(key)) {
+                reached.add(Situation.TEMPORARY_OVER_TEMPORARY);
                 return back.beneath();
             }
         }
