@@ -41,13 +41,14 @@ final class LateSettingsTest {
     private final LayeredViews views = new LayeredViews(replica::state);
     private final LinkedBlockingDeque<Runnable> workers = new LinkedBlockingDeque<>();
     private final AtomicLong now = new AtomicLong(-7);
+    private final AtomicLong nanosPerReading = new AtomicLong();
     private final SettingHub hub = new SettingHub(
             "n",
             views,
             revision -> replica.commit(revision).map(RecentCommit::commit),
             workers::add,
             Runnable::run,
-            now::get);
+            () -> now.getAndAdd(nanosPerReading.get()));
     private final List<Object> held = new ArrayList<>(); // or they would be forgotten
     private final List<Rejection> told = new ArrayList<>();
     private final CountDownLatch isHanging = new CountDownLatch(1);
@@ -163,7 +164,9 @@ final class LateSettingsTest {
         put("hanging", "value");
         start(() -> hub.setting(SHOP, "hanging", hanging, "none"));
         await(isHanging);
+        nanosPerReading.set(Binding.PATIENCE.minusMillis(50).toNanos()); // most of this wait is in virtual time
         assertThat(hub.setting(SHOP, "hanging", hanging, "none").get()).isEqualTo("none");
+        nanosPerReading.set(0);
         // when
         CompletableFuture<Setting<String>> second =
                 CompletableFuture.supplyAsync(() -> hub.setting(SHOP, "hanging", hanging, "none"));
