@@ -189,7 +189,7 @@ final class SpringCloudTest {
         operator.adoption(
                 map.put(filter, "SetPath=/brief", Duration.ofHours(1)).join().revision());
         assertThat(get("/a")).isEqualTo("/brief");
-        map.put(filter, "SetPath=/brief", Duration.ofSeconds(1)).join();
+        map.put(filter, "SetPath=/brief", Duration.ofMillis(100)).join();
         await().untilAsserted(() -> assertThat(get("/a")).isEqualTo("/new"));
     }
 
@@ -331,7 +331,8 @@ final class SpringCloudTest {
                     "--confab.data-directory=" + home,
                     "--server.address=127.0.0.1",
                     "--server.port=0",
-                    "--server.shutdown=immediate");
+                    "--server.shutdown=immediate",
+                    "--spring.reactor.netty.shutdown-quiet-period=0s");
         } finally {
             ClassUtils.overrideThreadContextClassLoader(before);
         }
