@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.WeakHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,7 +38,6 @@ final class MemberFleet {
     final Map<Integer, Node> nodes = new LinkedHashMap<>();
     private final Random random;
     private final List<Seed> seeds;
-    private final Map<byte[], MembershipMessage> messages = new WeakHashMap<>(); // arrays are equal by identity
     private long starts;
     long falseDeaths;
     long bytesSent;
@@ -94,7 +92,7 @@ final class MemberFleet {
             }
             int sender = Integer.parseInt(delivery.from().host().substring(1));
             Member from = new Member(PeerId.of("n" + sender), delivery.from(), 0);
-            send(this, membership.onMessage(from, messages.get(delivery.bytes()), network.now()));
+            send(this, membership.onMessage(from, (MembershipMessage) delivery.message(), network.now()));
         }
 
         @Override
@@ -221,12 +219,11 @@ final class MemberFleet {
     private void send(Node from, List<OutgoingMessage<MembershipMessage>> out) {
         for (OutgoingMessage<MembershipMessage> one : out) {
             byte[] bytes = MembershipCodec.encode(one.message());
-            messages.put(bytes, one.message());
             bytesSent += bytes.length + OVERHEAD_BYTES;
             if (one.mayBeDatagram()) {
                 largestDatagram = Math.max(largestDatagram, bytes.length);
             }
-            network.send(from.membership.self().address(), one.to(), bytes);
+            network.send(from.membership.self().address(), one.to(), one.message(), bytes.length);
         }
     }
 }

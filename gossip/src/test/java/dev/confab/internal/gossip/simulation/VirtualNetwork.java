@@ -10,11 +10,16 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A {@link Network} between nodes that have names, which messages cross as bytes, in any order. */
+/** A {@link Network} between nodes that have names, which messages cross in any order. */
 final class VirtualNetwork<N> {
 
-    /** Bytes that arrive. */
-    record Delivery<N>(N from, N to, byte[] bytes) {}
+    /** A message that arrives. */
+    record Delivery<N>(N from, N to, Object message) {
+        /** Of a message that was sent as bytes. */
+        byte[] bytes() {
+            return (byte[]) message;
+        }
+    }
 
     static final long MILLI = Network.MILLI;
     static final long SECOND = Network.SECOND;
@@ -45,15 +50,20 @@ final class VirtualNetwork<N> {
     }
 
     void send(N from, N to, byte[] bytes) {
-        network.send(number(from), number(to), bytes, bytes.length, 0);
+        send(from, to, bytes, bytes.length);
+    }
+
+    /** Sends a message of that size as it is, which saves decoding it. */
+    void send(N from, N to, Object message, int bytes) {
+        network.send(number(from), number(to), message, bytes, 0);
     }
 
     /** Lets time pass and hands over what arrives meanwhile. */
     void advance(long nanos, Consumer<Delivery<N>> receiver) {
         network.runUntil(
                 network.now() + nanos,
-                delivery -> receiver.accept(new Delivery<>(
-                        names.get(delivery.from()), names.get(delivery.to()), (byte[]) delivery.message())));
+                delivery -> receiver.accept(
+                        new Delivery<>(names.get(delivery.from()), names.get(delivery.to()), delivery.message())));
     }
 
     private static Conditions conditions(double loss, double doubling, long delayMaxNanos) {
