@@ -89,23 +89,25 @@ final class BeanRolloutTest {
     }
 
     @Test
-    void shouldAbortARolloutThatABeanRejects() {
-        try (ConfigurableApplicationContext application = start()) {
+    void shouldAbortARolloutThatABeanRejectsAndSayThatTheNextHasNotTriedACopiedValue() {
+        SpringApplication both = Application.of(Beans.class);
+        both.addPrimarySources(List.of(CopiedValuesTest.Beans.class));
+        try (ConfigurableApplicationContext application = both.run(arguments())) {
             assertThat(end(rollOut("mail.retries", "many", Duration.ofMillis(1)))
                             .note())
                     .contains("node mailer", "does not take mail.retries: expected int");
 
-            assertThat(end(rollOut("mail.retries", "4", Duration.ofMillis(1))).phase())
-                    .isEqualTo(RolloutPhase.PROMOTED);
-            assertThat(application.getBean(Beans.class).retries).isEqualTo(4);
-        }
-    }
+            RolloutStatus next = end(leader.rollout()
+                    .put(NAMESPACE, "mail.retries", "4")
+                    .put(NAMESPACE, "pay.seconds", "7")
+                    .steps(Step.nodes(1))
+                    .observe(Duration.ofMillis(1))
+                    .start()
+                    .join());
 
-    @Test
-    void shouldSayThatARolloutHasNotTriedACopiedValue() {
-        try (ConfigurableApplicationContext application = Application.run(CopiedValuesTest.Beans.class, arguments())) {
-            assertThat(end(rollOut("pay.seconds", "7", Duration.ofMillis(1))).note())
-                    .containsSubsequence("not tried", "pay.seconds");
+            assertThat(next.phase()).isEqualTo(RolloutPhase.PROMOTED);
+            assertThat(next.note()).containsSubsequence("not tried", "pay.seconds");
+            assertThat(application.getBean(Beans.class).retries).isEqualTo(4);
             assertThat(application.getBean(CopiedValuesTest.Pay.class).seconds).isEqualTo(7);
         }
     }
