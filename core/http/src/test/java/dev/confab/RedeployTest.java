@@ -26,6 +26,7 @@ final class RedeployTest {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx256m",
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-XX:SoftRefLRUPolicyMSPerMB=0", // soft references go at once, as they do when memory runs out
                         "-cp",
                         System.getProperty("java.class.path"),

@@ -45,7 +45,7 @@ final class BrowserTest {
         Assumptions.assumeTrue(
                 chromium.isPresent(), "no Chromium found; put it on the path or name it with -Dconfab.chromium");
         String page = "127.0.0.1:" + ports.get(3);
-        orders3 = ShopNode.start(home, 2, seeds);
+        orders3 = ShopNode.startFrom(home, 2, seeds);
         orders1 = Confab.start(ShopNode.options(home, 0, seeds).statusPage(page).build());
         orders2 = Confab.start(ShopNode.options(home, 1, seeds).build());
         fill(orders1.awaitReady(PATIENCE));

@@ -30,20 +30,17 @@ final class LostQuorumTest {
     private final List<String> seeds =
             ports.subList(0, 3).stream().map(port -> "127.0.0.1:" + port).toList();
     private final Http page = new Http(ports.get(3));
-    private Process orders2;
-    private Process orders3;
+    private Process others;
 
     @AfterEach
     void close() {
-        orders2.destroyForcibly().onExit().join();
-        orders3.destroyForcibly().onExit().join();
+        others.destroyForcibly().onExit().join();
     }
 
     @Test
     void shouldLiveAndBeReadyWithoutAQuorumAlsoAfterARestart() throws IOException {
         // given
-        orders2 = ShopNode.start(home, 1, seeds);
-        orders3 = ShopNode.start(home, 2, seeds);
+        others = ShopNode.startFrom(home, 1, seeds);
         ConfabOptions options = ShopNode.options(home, 0, seeds)
                 .statusPage("127.0.0.1:" + ports.get(3))
                 .build();

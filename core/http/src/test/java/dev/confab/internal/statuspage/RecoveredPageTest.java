@@ -37,13 +37,13 @@ final class RecoveredPageTest {
                 .seeds(seeds)
                 .statusPage("127.0.0.1:" + ports.get(3))
                 .build();
-        List<Process> lost = List.of(ShopNode.start(home, 1, seeds), ShopNode.start(home, 2, seeds));
+        Process lost = ShopNode.startFrom(home, 1, seeds);
         try (Confab follower = Confab.start(options)) {
             try (Confab voter = Confab.start(survivor)) {
                 voter.awaitReady(PATIENCE).map("app").put("key", "old").join();
                 await().atMost(PATIENCE)
                         .untilAsserted(() -> assertThat(voters()).contains("orders-1", "orders-2", "orders-3"));
-                lost.forEach(process -> process.destroyForcibly().onExit().join());
+                lost.destroyForcibly().onExit().join();
             }
 
             Confab.recover(
@@ -58,7 +58,7 @@ final class RecoveredPageTest {
                                 () -> assertThat(voters()).contains("orders-1").doesNotContain("orders-2", "orders-3"));
             }
         } finally {
-            lost.forEach(process -> process.destroyForcibly().onExit().join());
+            lost.destroyForcibly().onExit().join();
         }
     }
 

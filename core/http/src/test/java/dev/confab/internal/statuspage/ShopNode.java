@@ -6,8 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 
-/** One of the voters of a shop; as a program it can be killed. */
+/** One of the three voters of a shop; as a program it can be killed. */
 final class ShopNode {
 
     private ShopNode() {}
@@ -23,31 +24,36 @@ final class ShopNode {
                 .dataDirectory(home.resolve("orders-" + (number + 1)));
     }
 
-    /** Starts such a node in a process of its own. */
-    static Process start(Path home, int number, List<String> seeds) throws IOException {
+    /** Starts the nodes from that number to the last one, together in a process of their own. */
+    static Process startFrom(Path home, int first, List<String> seeds) throws IOException {
         return new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx128m",
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-cp",
                         System.getProperty("java.class.path"),
                         ShopNode.class.getName(),
                         home.toString(),
-                        String.valueOf(number),
+                        String.valueOf(first),
                         String.join(",", seeds))
                 .redirectErrorStream(true)
-                .redirectOutput(home.resolve("orders-" + (number + 1) + ".log").toFile())
+                .redirectOutput(home.resolve("orders-" + (first + 1) + ".log").toFile())
                 .start();
     }
 
     /** Runs until the test ends, which closes its input, or until it is killed. */
     public static void main(String[] arguments) throws IOException {
-        ConfabOptions options = options(
-                        Path.of(arguments[0]), Integer.parseInt(arguments[1]), List.of(arguments[2].split(",")))
-                .build();
-        try (Confab confab = Confab.start(options)) {
-            System.out.println(confab);
+        List<String> seeds = List.of(arguments[2].split(","));
+        List<Confab> nodes = IntStream.range(Integer.parseInt(arguments[1]), seeds.size())
+                .mapToObj(number -> options(Path.of(arguments[0]), number, seeds))
+                .map(options -> Confab.start(options.build()))
+                .toList();
+        try {
+            System.out.println(nodes);
             System.in.transferTo(System.out);
+        } finally {
+            nodes.forEach(Confab::close);
         }
     }
 }
