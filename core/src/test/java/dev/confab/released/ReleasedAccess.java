@@ -54,7 +54,7 @@ public final class ReleasedAccess {
             Files.writeString(home.resolve("expected.txt"), describe(confab));
             confab.bundle(home.resolve("bundle"));
             writeConfig(home.resolve("config"));
-            plan(confab, home, arguments[1]);
+            run(confab, arguments[1], "plan", home + "/config", "--out", home + "/plan.json");
         }
     }
 
@@ -128,12 +128,14 @@ public final class ReleasedAccess {
         Files.writeString(config.resolve(SECRETS + ".yml"), "planned: '" + sealed + "'\n");
     }
 
-    private static void plan(Confab voter, Path home, String jar) throws IOException, InterruptedException {
-        ProcessBuilder command = new ProcessBuilder(
-                "java", "-Duser.name=ci", "-jar", jar, "plan", home + "/config", "--out", home + "/plan.json");
-        command.environment().putAll(environment(voter, home));
+    /** Runs the command line in that jar as an administrator of the voter's cluster. */
+    static void run(Confab voter, String jar, String... arguments) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of("java", "-Duser.name=ci", "-jar", jar));
+        words.addAll(List.of(arguments));
+        ProcessBuilder command = new ProcessBuilder(words);
+        command.environment().putAll(environment(voter, Files.createTempDirectory("home")));
         if (command.inheritIO().start().waitFor() != 0) {
-            throw new IllegalStateException("confab plan failed");
+            throw new IllegalStateException("confab " + arguments[0] + " failed");
         }
     }
 

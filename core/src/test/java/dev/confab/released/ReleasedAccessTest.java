@@ -22,19 +22,28 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The grants and sealed values that release 0.3.0 wrote hold in this build. */
+/** The grants and sealed values that released versions wrote hold in this build. */
 @Tag("cluster")
+@ParameterizedClass
+@ValueSource(strings = {"0.3.0", "0.4.0"})
 final class ReleasedAccessTest {
 
     @TempDir
     private Path home;
 
-    private String expected;
+    private final ReleasedFiles files;
+    private String expected = "";
+
+    ReleasedAccessTest(String release) {
+        files = new ReleasedFiles(release);
+    }
 
     @BeforeEach
     void unpack() throws IOException {
-        ReleasedFiles.unpack(new ReleasedFiles("0.3.0").open("access.zip"), home);
+        ReleasedFiles.unpack(files.open("access.zip"), home);
         expected = Files.readString(home.resolve("expected.txt"));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.state.Applied;
+import dev.confab.internal.state.BatchItem;
 import dev.confab.internal.state.StateMachine;
 import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.codec.CallerCodec;
@@ -25,7 +26,7 @@ final class ReleasedDecisionsTest {
     private Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0"})
+    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0"})
     void shouldDecideLikeAReleasedVersion(String release) throws IOException {
         Path file = new ReleasedFiles(release).copy("decisions.gz", home);
         StateMachine machine = new StateMachine();
@@ -35,12 +36,12 @@ final class ReleasedDecisionsTest {
                 Caller caller = ReleasedDecisions.hasCallers(machine)
                         ? CallerCodec.read(WireReader.of(in.readNBytes(in.readInt())))
                         : Caller.LEADER;
-                byte[] item = in.readNBytes(in.readInt());
+                BatchItem item = RequestCodec.readItem(WireReader.of(in.readNBytes(in.readInt())));
                 byte[] decision = in.readNBytes(in.readInt());
                 int chain = in.readInt();
 
-                Applied applied = machine.apply(
-                        RequestCodec.readItem(WireReader.of(item)), caller, Instant.ofEpochMilli(proposed));
+                machine = ReleasedDecisions.machineFor(item, machine);
+                Applied applied = machine.apply(item, caller, Instant.ofEpochMilli(proposed));
 
                 count++;
                 assertThat(ReleasedDecisions.decisionOf(applied))

@@ -2,12 +2,16 @@ package dev.confab.cli;
 
 import static dev.confab.released.ReleasedAccess.ORDERS;
 import static dev.confab.released.ReleasedAccess.SECRETS;
+import static dev.confab.released.ReleasedTenants.SEARCH;
+import static dev.confab.released.ReleasedTenants.WEB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.Confab;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.released.ReleasedAccess;
 import dev.confab.released.ReleasedFiles;
+import dev.confab.released.ReleasedTenants;
+import dev.confab.rollout.RolloutPhase;
 import dev.confab.schema.Rule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,22 +20,27 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A plan that was saved before an upgrade can be applied after it. */
 @Tag("cluster")
 final class ReleasedPlanTest {
 
-    private static final Path FILES = Path.of("../src/test/resources/released/0.3.0/access.zip");
+    private static final Path FILES = Path.of("../src/test/resources/released");
 
-    @Test
-    void shouldApplyThePlanOfAReleasedVersion(@TempDir Path home) throws IOException {
+    @TempDir
+    private Path home;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.3.0", "0.4.0"})
+    void shouldApplyThePlanOfAReleasedVersion(String release) throws IOException {
         // given
-        ReleasedFiles.unpack(Files.newInputStream(FILES), home);
+        unpack(release + "/access.zip");
         try (Confab voter = ReleasedAccess.start(ReleasedAccess.voter(home.resolve("data")))) {
 
             // when
-            Ended apply =
-                    ShopCluster.run("", false, ReleasedAccess.environment(voter, home), "apply", home + "/plan.json");
+            Ended apply = apply(voter, "plan.json");
 
             // then
             assertThat(apply.exitCode()).as(apply.err()).isZero();
@@ -40,5 +49,35 @@ final class ReleasedPlanTest {
             assertThat(voter.schema(ORDERS).rules()).map(Rule::text).containsExactly("type=integer max=100");
             assertThat(voter.map(SECRETS).toMap()).isEqualTo(Map.of("planned", "from the plan"));
         }
+    }
+
+    /** Both follow from the notes on rollouts that the release stored. */
+    @Test
+    void shouldRefuseAnAbortedValueAndAbortARevertedRollout() throws IOException {
+        // given
+        unpack("0.4.0/tenants.zip");
+        try (Confab voter = ReleasedAccess.start(ReleasedTenants.voter(home.resolve("data")))) {
+
+            // when
+            Ended aborted = apply(voter, "aborted.json");
+            Ended revert = apply(voter, "revert.json");
+
+            // then
+            assertThat(aborted.exitCode()).isNotZero();
+            assertThat(aborted.err()).contains("rollout r95 was aborted", SEARCH + ":size");
+            assertThat(revert.exitCode()).as(revert.err()).isZero();
+            voter.sync().join();
+            assertThat(voter.rollout("r97").status().phase()).isEqualTo(RolloutPhase.ABORTED);
+            assertThat(voter.map(SEARCH).toMap()).isEqualTo(Map.of("size", "10"));
+            assertThat(voter.map(WEB).toMap()).isEqualTo(Map.of("timeout", "500ms", "banner", "reverted"));
+        }
+    }
+
+    private void unpack(String archive) throws IOException {
+        ReleasedFiles.unpack(Files.newInputStream(FILES.resolve(archive)), home);
+    }
+
+    private Ended apply(Confab voter, String plan) {
+        return ShopCluster.run("", false, ReleasedAccess.environment(voter, home), "apply", home + "/" + plan);
     }
 }
