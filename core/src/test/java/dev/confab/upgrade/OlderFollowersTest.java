@@ -31,7 +31,8 @@ final class OlderFollowersTest {
     @CsvSource({
         "0.1.0, InvalidValueException, must be granted WRITE",
         "0.2.0, InvalidValueException, must be granted WRITE",
-        "0.3.0, PermissionDeniedException, needs WRITE"
+        "0.3.0, PermissionDeniedException, needs WRITE",
+        "0.4.0, PermissionDeniedException, needs WRITE"
     })
     void shouldReadAndWriteWhatItsCertificateIsGranted(
             String version, String exception, String denial, @TempDir Path home) {

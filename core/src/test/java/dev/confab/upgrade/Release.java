@@ -27,7 +27,7 @@ record Release(String name, String classPath) {
 
     /** By which the folders of released jars are named; {@code .ci/earlier-releases} has the same. */
     private static final Map<String, String> COMMITS =
-            Map.of("0.1.0", "0030dca", "0.2.0", "aeda920", "0.3.0", "dafa3a5");
+            Map.of("0.1.0", "0030dca", "0.2.0", "aeda920", "0.3.0", "dafa3a5", "0.4.0", "0ef97a9");
 
     private static final List<Class<?>> ONE_OF_EACH_MODULE =
             List.of(Discovery.class, Limit.class, Ledger.class, Confab.class, HttpFrontEnds.class, Live.class);

@@ -41,7 +41,7 @@ final class RollingUpgradeTest {
 
     /** Proves that both releases read each other's messages, logs, snapshots and directories. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0"})
+    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0"})
     void shouldLoseNoWriteWhileNodesAreUpgradedAndRolledBack(String version) throws IOException {
         // given
         Release released = Release.released(version);
