@@ -1,7 +1,7 @@
 package dev.confab.upgrade;
 
+import static dev.confab.upgrade.UpgradeCluster.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,8 +84,8 @@ final class RollingUpgradeTest {
     private void promote(int newcomer, int leader) {
         cluster.awaitSnapshot(leader);
         cluster.promote(newcomer);
-        await().untilAsserted(
-                        () -> assertThat(cluster.node(newcomer).log()).contains("restored the ledger at revision"));
+        UpgradeNode node = cluster.node(newcomer);
+        patiently().untilAsserted(() -> assertThat(node.log()).contains("restored the ledger at revision"));
     }
 
     private void replace(int number, Release after) {
@@ -100,8 +100,9 @@ final class RollingUpgradeTest {
         // given
         Release released = Release.released(version);
         cluster.start(thisBuild, released, thisBuild, thisBuild);
-        await().untilAsserted(() ->
-                assertThat(cluster.node(0).refusal("upgrade-rules")).contains("older are [node-1]"));
+        UpgradeNode first = cluster.node(0);
+        patiently()
+                .untilAsserted(() -> assertThat(first.refusal("upgrade-rules")).contains("older are [node-1]"));
         cluster.replace(1, thisBuild);
         cluster.upgradeRules();
         cluster.fill();

@@ -13,12 +13,14 @@ import org.slf4j.LoggerFactory;
 final class SteadyWriter {
 
     private static final Logger log = LoggerFactory.getLogger(SteadyWriter.class);
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long SHORT_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long LONG_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final ConfigMap map;
     private final String key;
     private final Thread thread = new Thread(this::run, "writer");
     private volatile boolean isStopping;
+    private volatile boolean isBusy = true;
     private volatile long acknowledged;
     private volatile long longestNanos;
     private volatile String failure = "";
@@ -42,7 +44,7 @@ final class SteadyWriter {
                 map.put(key, Long.toString(next)).get(1, TimeUnit.MINUTES);
                 acknowledged = next;
                 noteWait(System.nanoTime() - begin);
-                LockSupport.parkNanos(PAUSE_NANOS);
+                LockSupport.parkNanos(isBusy ? SHORT_PAUSE_NANOS : LONG_PAUSE_NANOS);
             }
         } catch (Exception e) {
             failure = e.toString();
@@ -57,6 +59,12 @@ final class SteadyWriter {
         }
     }
 
+    /** Sets whether it writes often or seldom, and ends the present pause. */
+    void setBusy(boolean busy) {
+        isBusy = busy;
+        LockSupport.unpark(thread);
+    }
+
     long acknowledged() {
         return acknowledged;
     }
@@ -64,6 +72,7 @@ final class SteadyWriter {
     /** Ends it; returns how many writes were acknowledged, the longest wait for one in milliseconds, and what failed. */
     String stop() throws InterruptedException {
         isStopping = true;
+        LockSupport.unpark(thread);
         thread.join();
         return acknowledged + " " + TimeUnit.NANOSECONDS.toMillis(longestNanos) + " " + failure;
     }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -37,6 +38,10 @@ final class UpgradeCluster implements AutoCloseable {
     private final Path home;
     private final List<String> addresses = FreePorts.addresses(NODES);
     private final List<UpgradeNode> nodes = new ArrayList<>();
+
+    /** Closed nodes whose JVMs can run another one. Most of a node's processor time goes into loading and compiling classes. */
+    private final List<UpgradeNode> spare = new ArrayList<>();
+
     private final Map<String, String> written = new TreeMap<>();
     private int lives;
     private int paces;
@@ -58,12 +63,24 @@ final class UpgradeCluster implements AutoCloseable {
 
     /** Writes so much that newcomers need snapshots. */
     void fill() {
+        setBusy(numbers(), false);
         node(0).ask("fill");
+        setBusy(numbers(), true);
+    }
+
+    /** Writers are busy while nodes close and while votes and the leadership move. Otherwise they leave time to the other JVMs. */
+    private void setBusy(Stream<Integer> writers, boolean isBusy) {
+        writers.forEach(number -> node(number).ask("busy " + isBusy));
     }
 
     private UpgradeNode launch(int number, Release release) {
         NodeRun life = new NodeRun(name(number), ++lives);
-        return UpgradeNode.launch(life, release, addresses.get(number), addresses.subList(0, VOTERS), home);
+        List<String> seeds = addresses.subList(0, VOTERS);
+        Optional<UpgradeNode> closed =
+                spare.stream().filter(node -> node.release().equals(release)).findFirst();
+        closed.ifPresent(spare::remove);
+        return closed.map(node -> node.launchNext(life, addresses.get(number), seeds))
+                .orElseGet(() -> UpgradeNode.launch(life, release, addresses.get(number), seeds, home));
     }
 
     private static String name(int number) {
@@ -97,15 +114,22 @@ final class UpgradeCluster implements AutoCloseable {
 
     private void stop(int number) {
         endWriter(node(number));
-        node(number).close();
+        node(number).ask("close");
+        if (node(number).isFirstOfItsJvm()) {
+            spare.add(node(number));
+        } else {
+            node(number).kill(); // so that nothing adds up over many rounds
+        }
     }
 
     private void start(int number, Release release) {
+        setBusy(numbers().filter(other -> other != number), false);
         long begin = System.nanoTime();
         nodes.set(number, launch(number, release));
         node(number).awaitReady();
         longestStart = max(longestStart, Duration.ofNanos(System.nanoTime() - begin));
         node(number).ask("write " + node(number).writer());
+        setBusy(numbers(), true);
     }
 
     private void endWriter(UpgradeNode node) {
@@ -127,7 +151,7 @@ final class UpgradeCluster implements AutoCloseable {
     }
 
     /** Most conditions hold already, so the first check is not delayed. */
-    private static ConditionFactory patiently() {
+    static ConditionFactory patiently() {
         return await().pollDelay(Duration.ZERO).atMost(UpgradeNode.PATIENCE);
     }
 
@@ -231,8 +255,8 @@ final class UpgradeCluster implements AutoCloseable {
 
     /**
      * Ends all writers. Then all nodes hold the last acknowledged value of each, written as often as it was acknowledged, and their
-     * listeners have heard it. No write waited longer than an election takes, which is a fraction of a node's start, however busy
-     * the machine is.
+     * listeners have heard it. No write waited longer than an election takes, which is a fraction of a node's start in a new JVM,
+     * however busy the machine is.
      */
     void requireNothingLost() {
         nodes.forEach(this::endWriter);
@@ -265,5 +289,6 @@ final class UpgradeCluster implements AutoCloseable {
     @Override
     public void close() {
         nodes.forEach(UpgradeNode::kill);
+        spare.forEach(UpgradeNode::kill);
     }
 }

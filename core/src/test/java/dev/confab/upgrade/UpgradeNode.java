@@ -19,20 +19,27 @@ final class UpgradeNode {
 
     static final Duration PATIENCE = Duration.ofSeconds(90);
 
+    private final NodeRun life;
     private final Release release;
+    private final Path home;
     private final Path log;
     private final NodeProcess process;
 
-    private UpgradeNode(Release release, Path log, NodeProcess process) {
+    private UpgradeNode(NodeRun life, Release release, Path home, NodeProcess process) {
+        this.life = life;
         this.release = release;
-        this.log = log;
+        this.home = home;
+        this.log = logOf(life, release, home);
         this.process = process;
+    }
+
+    private static Path logOf(NodeRun life, Release release, Path home) {
+        return home.resolve(life.node() + "-" + life.number() + "-" + release.name() + ".log");
     }
 
     /** Does not wait for it to be ready. For TLS it takes the files of certificate, key and authority. */
     static UpgradeNode launch(
             NodeRun life, Release release, String address, List<String> seeds, Path home, Path... tls) {
-        Path log = home.resolve(life.node() + "-" + life.number() + "-" + release.name() + ".log");
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
@@ -43,13 +50,28 @@ final class UpgradeNode {
                 "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS",
                 "-cp",
                 release.classPath(),
-                UpgradeProgram.class.getName(),
-                life.node(),
-                address,
-                String.join(",", seeds),
-                home.resolve(life.node()).toString()));
+                UpgradeProgram.class.getName()));
+        command.addAll(arguments(life, address, seeds, home));
         Stream.of(tls).map(Path::toString).forEach(command::add);
-        return new UpgradeNode(release, log, NodeProcess.start(life, command, Map.of(), log, (who, line) -> {}));
+        NodeProcess process = NodeProcess.start(life, command, Map.of(), logOf(life, release, home), (who, line) -> {});
+        return new UpgradeNode(life, release, home, process);
+    }
+
+    /** Starts another node in the JVM of this one, which must be closed. Does not wait for it to be ready. */
+    UpgradeNode launchNext(NodeRun next, String address, List<String> seeds) {
+        UpgradeNode node = new UpgradeNode(next, release, home, process);
+        ask("log " + node.log);
+        process.tell("start " + String.join("\t", arguments(next, address, seeds, home)));
+        return node;
+    }
+
+    private static List<String> arguments(NodeRun life, String address, List<String> seeds, Path home) {
+        String directory = home.resolve(life.node()).toString();
+        return List.of(life.node(), address, String.join(",", seeds), directory);
+    }
+
+    boolean isFirstOfItsJvm() {
+        return life.equals(process.life());
     }
 
     /** Waits until it is ready. */
@@ -63,7 +85,7 @@ final class UpgradeNode {
 
     /** The key of its writer: no other life has it. */
     String writer() {
-        return process.life().node() + "-" + process.life().number();
+        return life.node() + "-" + life.number();
     }
 
     /** Returns the answer, which must be good. */
@@ -83,11 +105,6 @@ final class UpgradeNode {
     /** Whether it did what it was asked for. */
     boolean tries(String command) {
         return process.ask(command, PATIENCE).startsWith("ok\t");
-    }
-
-    void close() {
-        ask("close");
-        process.awaitDeath();
     }
 
     void kill() {

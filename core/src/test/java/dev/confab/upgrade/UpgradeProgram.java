@@ -10,8 +10,10 @@ import dev.confab.settings.Setting;
 import dev.confab.watch.Watch;
 import dev.confab.watch.WatchEvent;
 import java.io.BufferedReader;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node that writes, listens and has a setting. It obeys the lines on its standard input, a number and a command, one answer
- * each, and ends with its input. It calls only what the API had at commit 0030dca, so the same class runs with those jars.
+ * each, and ends with its input. After {@code close}, {@code start} begins another node, with its arguments apart by tabs. It calls
+ * only what the API had at commit 0030dca, so the same class runs with those jars.
  */
 final class UpgradeProgram {
 
@@ -58,6 +61,25 @@ final class UpgradeProgram {
 
     /** Takes name, address, seeds apart by commas, and data directory; for TLS also the files of certificate, key and authority. */
     public static void main(String[] arguments) throws IOException {
+        UpgradeProgram program = start("0", arguments);
+        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        for (String line = in.readLine(); line != null; line = in.readLine()) {
+            String[] words = line.split(" ", 3);
+            try {
+                if (words[1].equals("start")) {
+                    program = start(words[0], words[2].split("\t", -1));
+                } else {
+                    answer(words[0], "ok\t" + program.carryOut(words[1], words.length > 2 ? words[2] : ""));
+                }
+            } catch (Exception e) {
+                answer(words[0], "error\t" + e.toString().replace('\n', ' '));
+            }
+        }
+        Runtime.getRuntime().halt(0);
+    }
+
+    /** Answers that question when the node is ready. */
+    private static UpgradeProgram start(String question, String[] arguments) {
         ConfabOptions.Builder options = ConfabOptions.builder()
                 .cluster("upgrade")
                 .node(arguments[0])
@@ -72,24 +94,8 @@ final class UpgradeProgram {
         }
         Confab confab = Confab.start(options.build());
         confab.awaitReady(Duration.ofMinutes(1));
-        answer("0", "ok");
-        new UpgradeProgram(confab).obey();
-    }
-
-    private void obey() throws IOException {
-        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (String line = in.readLine(); line != null; line = in.readLine()) {
-            String[] words = line.split(" ");
-            try {
-                answer(words[0], "ok\t" + carryOut(words[1], words.length > 2 ? words[2] : ""));
-            } catch (Exception e) {
-                answer(words[0], "error\t" + e.toString().replace('\n', ' '));
-            }
-            if (words[1].equals("close")) {
-                System.exit(0);
-            }
-        }
-        Runtime.getRuntime().halt(0);
+        answer(question, "ok");
+        return new UpgradeProgram(confab);
     }
 
     private static void answer(String question, String text) {
@@ -109,6 +115,10 @@ final class UpgradeProgram {
                 writer = SteadyWriter.start(writers, argument);
                 yield "";
             }
+            case "busy" -> {
+                writer().setBusy(Boolean.parseBoolean(argument));
+                yield "";
+            }
             case "acknowledged" -> Long.toString(writer().acknowledged());
             case "stop" -> writer().stop();
             case "pace" -> put("pace", argument);
@@ -123,6 +133,10 @@ final class UpgradeProgram {
             case "upgrade-rules" -> done(confab.upgradeRules());
             case "close" -> {
                 confab.close();
+                yield "";
+            }
+            case "log" -> {
+                System.setErr(new PrintStream(new FileOutputStream(argument), true, StandardCharsets.UTF_8));
                 yield "";
             }
             default -> throw new IllegalArgumentException("no such command: " + command);
