@@ -1,8 +1,8 @@
 package dev.confab.upgrade;
 
+import static dev.confab.upgrade.UpgradeCluster.patiently;
 import static dev.confab.upgrade.UpgradeNode.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
@@ -19,11 +19,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower with the jars of an earlier release runs on while its cluster closes and a new pod continues it. */
 @Tag("cluster")
@@ -32,58 +34,103 @@ final class OlderFollowersContinuationTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path home;
 
-    private final List<String> addresses = FreePorts.addresses(3);
-    private volatile String report = "";
+    private final List<Cluster> clusters = new ArrayList<>();
 
-    @ParameterizedTest
-    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0"})
-    void shouldGetLaterWritesAndReadItsAuditLog(String version) throws IOException {
-        NodeProcess follower = launch(Release.released(version));
-        try {
-            try (Confab first = pod("first", addresses.subList(0, 1))) {
-                writeAndAwait(first, "before", follower);
+    @AfterEach
+    void close() {
+        clusters.forEach(Cluster::killFollower);
+        clusters.forEach(Cluster::closePod);
+    }
+
+    /** Each release has a cluster of its own. They take each step together, so that their waits overlap. */
+    @Test
+    void shouldGetLaterWritesAndReadItsAuditLog() throws IOException {
+        // given
+        for (String version : List.of("0.1.0", "0.2.0", "0.3.0")) {
+            clusters.add(new Cluster(home.resolve(version), Release.released(version)));
+        }
+        clusters.forEach(Cluster::startFirstPod);
+        clusters.forEach(cluster -> cluster.writeAndAwait("before", 1));
+
+        // when
+        clusters.forEach(Cluster::closePod);
+        clusters.forEach(Cluster::startNextPod);
+
+        // then
+        clusters.forEach(cluster -> cluster.writeAndAwait("after", 2));
+        clusters.forEach(cluster -> cluster.writeAndAwait("later", 2));
+        clusters.forEach(Cluster::closePod);
+        clusters.forEach(cluster -> assertThat(cluster.followerLog()).content().doesNotContain(" ERROR "));
+    }
+
+    /** One pod at a time, and a follower in a JVM of its own. */
+    private static final class Cluster {
+
+        private final List<String> addresses = FreePorts.addresses(3);
+        private final Path home;
+        private final Path backups;
+        private final NodeProcess follower;
+        private @Nullable Confab pod;
+        private volatile String report = "";
+
+        Cluster(Path home, Release release) throws IOException {
+            this.home = home;
+            this.backups = Files.createDirectories(home.resolve("backups"));
+            List<String> command = new ArrayList<>(NodeProcess.java());
+            command.set(command.indexOf("-cp") + 1, release.classPath());
+            command.addAll(List.of(Follower.class.getName(), home.resolve("old").toString()));
+            command.addAll(addresses);
+            NodeRun life = new NodeRun("old", 1);
+            this.follower = NodeProcess.start(life, command, Map.of(), followerLog(), (run, line) -> report = line);
+        }
+
+        Path followerLog() {
+            return home.resolve("old.log");
+        }
+
+        void startFirstPod() {
+            startPod("first", addresses.subList(0, 1));
+        }
+
+        void startNextPod() {
+            startPod("next", addresses.subList(1, 3));
+        }
+
+        /** Listens at the first of the addresses that its discovery lists. */
+        private void startPod(String name, List<String> listed) {
+            pod = Confab.start(ConfabOptions.builder()
+                    .cluster("upgrade")
+                    .node(name)
+                    .listen(listed.get(0))
+                    .discovery(() -> listed.stream().map(Address::parse).toList())
+                    .founders(1)
+                    .dataDirectory(home.resolve(name))
+                    .backups(backups)
+                    .writeDeadline(PATIENCE)
+                    .build());
+        }
+
+        void writeAndAwait(String value, long epoch) {
+            Confab writer = Objects.requireNonNull(pod).awaitReady(PATIENCE);
+            writer.map("app").put("key", value).join();
+            patiently().untilAsserted(() -> {
+                follower.tell("report");
+                assertThat(report).as("the follower in %s", home).isEqualTo(value + " " + Follower.audited(writer));
+            });
+            assertThat(writer.head().epoch().counter()).as("epoch in %s", home).isEqualTo(epoch);
+        }
+
+        void closePod() {
+            if (pod != null) {
+                pod.close();
+                pod = null;
             }
-            try (Confab next = pod("next", addresses.subList(1, 3))) {
-                writeAndAwait(next, "after", follower);
-                writeAndAwait(next, "later", follower);
-                assertThat(next.head().epoch().counter()).isEqualTo(2);
-            }
-            assertThat(home.resolve("old.log")).content().doesNotContain(" ERROR ");
-        } finally {
+        }
+
+        void killFollower() {
             follower.kill();
             follower.awaitDeath();
         }
-    }
-
-    private void writeAndAwait(Confab pod, String value, NodeProcess follower) {
-        pod.awaitReady(PATIENCE).map("app").put("key", value).join();
-        await().atMost(PATIENCE).untilAsserted(() -> {
-            follower.tell("report");
-            assertThat(report).as("the follower in %s", home).isEqualTo(value + " " + Follower.audited(pod));
-        });
-    }
-
-    /** Listens at the first of the addresses that its discovery lists. */
-    private Confab pod(String name, List<String> listed) throws IOException {
-        return Confab.start(ConfabOptions.builder()
-                .cluster("upgrade")
-                .node(name)
-                .listen(listed.get(0))
-                .discovery(() -> listed.stream().map(Address::parse).toList())
-                .founders(1)
-                .dataDirectory(home.resolve(name))
-                .backups(Files.createDirectories(home.resolve("backups")))
-                .writeDeadline(PATIENCE)
-                .build());
-    }
-
-    private NodeProcess launch(Release release) {
-        List<String> command = new ArrayList<>(NodeProcess.java());
-        command.set(command.indexOf("-cp") + 1, release.classPath());
-        command.addAll(List.of(Follower.class.getName(), home.resolve("old").toString()));
-        command.addAll(addresses);
-        return NodeProcess.start(
-                new NodeRun("old", 1), command, Map.of(), home.resolve("old.log"), (run, line) -> report = line);
     }
 
     /** Prints its value and the revisions in its audit log for each line of input. Calls only the API of 0.1.0. */
