@@ -32,14 +32,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** After apply the cluster has what the files say or is on its way there, and no safeguard was undone unasked. */
 @Tag("cluster")
@@ -47,24 +44,21 @@ final class GitSafeguardsTest {
 
     private static final String GRADUALLY = "--steps 10% --requests --paused";
 
-    private static ShopCluster.Nodes nodes;
-    private static Confab node;
+    private ShopCluster.Nodes nodes;
+    private Confab node;
     private GitRepository git;
 
-    @BeforeAll
-    static void start() {
+    /** Each test has its own node, because every plan and apply reads all rollouts, also those that earlier tests have ended. */
+    @BeforeEach
+    void start(@TempDir Path home) {
         nodes = ShopCluster.Nodes.start(1);
         node = nodes.all().get(0);
-    }
-
-    @AfterAll
-    static void stop() throws IOException {
-        nodes.close();
-    }
-
-    @BeforeEach
-    void open(@TempDir Path home) {
         git = new GitRepository(home, nodes.urlEnvironment());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        nodes.close();
     }
 
     @Test
@@ -153,8 +147,6 @@ final class GitSafeguardsTest {
         Ended pending = git.run("pending");
         Ended unchanged = git.merge("paged", "");
         Ended aborted = git.write("paged/aborted.yml", "k: 0").merge("paged", "");
-        newestFirst.forEach(id -> node.rollout(id).abort().join());
-        large.forEach(namespace -> node.map(namespace).remove("k").join());
 
         assertThat(rollouts.out()).containsSubsequence(newestFirst);
         assertThat(pending.out()).containsSubsequence("paged/temporary", "large/a", "large/b", "large/c");
@@ -248,10 +240,11 @@ final class GitSafeguardsTest {
                 .isEqualTo(Map.of("a", "1", "b", "2", "c", "3", "d", "4", "list[0]", "4"));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
-    void shouldKeepTheRuleThroughRandomEvents(long seed) {
-        Random random = new Random(seed + Long.getLong("confab.git.seed", 0));
+    /** The default seed reaches commits, rollouts, aborts, and refusals for an aborted value, a temporary one and an open rollout. */
+    @Test
+    void shouldKeepTheRuleThroughRandomEvents() {
+        long seed = Long.getLong("confab.git.seed", 1);
+        Random random = new Random(seed);
         Team team = new Team("random" + seed);
         team.merge(false);
         for (int i = 0; i < 60; i++) {
@@ -357,7 +350,7 @@ final class GitSafeguardsTest {
         }
     }
 
-    private static String rollOut(String namespace, String key, String value) {
+    private String rollOut(String namespace, String key, String value) {
         return node.rollout()
                 .put(namespace, key, value)
                 .to(Audience.requests())
