@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.confab.Confab;
 import dev.confab.access.Right;
+import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.history.HistoryRange;
 import dev.confab.history.PastCommit;
@@ -74,6 +75,8 @@ final class ForwardedPortIT {
             await().atMost(TestCluster.PATIENCE)
                     .until(() -> cluster.nodes().stream().allMatch(node -> node.connection() == Connection.READY));
             environment.putAll(Map.of(
+                    "HOME",
+                    home.toString(),
                     "CONFAB_URL",
                     "https://localhost:" + forwarded.port(),
                     "CONFAB_URL_AUTHORITY",
@@ -120,25 +123,30 @@ final class ForwardedPortIT {
     }
 
     private void conflictAndRollBack(long first) throws Exception {
-        assertThat(
-                        shell(
-                                "api keys/prod/acme/orders/timeout -X PUT -d 1s > /dev/null; confab apply plan.json; echo exit $?"))
+        shell("api keys/prod/acme/orders/timeout -X PUT -d 1s");
+        assertThat(inThisJvm("apply ~/plan.json"))
                 .startsWith("conflict: prod/acme/orders was changed")
                 .endsWith("exit 1\n");
-        assertThat(shell("confab rollback prod/acme/orders --to " + first))
+        assertThat(inThisJvm("rollback prod/acme/orders --to " + first))
                 .contains("-timeout=1s\n+timeout=300ms\ncommitted");
     }
 
     private void beDenied() throws Exception {
-        assertThat(shell("confab put staging k v; echo exit $?"))
+        assertThat(inThisJvm("put staging k v"))
                 .contains("denied: user:alice needs WRITE on staging")
                 .endsWith("exit 1\n");
-        assertThat(shell("confab get prod/other k; echo exit $?"))
+        assertThat(inThisJvm("get prod/other k"))
                 .startsWith("denied: user:alice needs READ on prod/other")
                 .endsWith("exit 1\n");
         assertThat(shell("api keys/staging/k -X PUT -d v; api namespaces/prod/other -i"))
                 .containsSubsequence("\"status\":403", "403 Forbidden", "application/problem+json")
                 .doesNotContain("theirs");
+    }
+
+    /** Saves the start of a JVM, once the jar has shown that it reads and writes. Returns both outputs and the exit code. */
+    private String inThisJvm(String line) {
+        Ended ended = new GitRepository(home, environment).run(line);
+        return ended.out() + ended.err() + "exit " + ended.exitCode() + "\n";
     }
 
     /** Returns standard output and standard error. */
@@ -151,8 +159,6 @@ final class ForwardedPortIT {
         builder.environment().putAll(environment);
         builder.environment()
                 .putAll(Map.of(
-                        "HOME",
-                        home.toString(),
                         "JAR",
                         System.getProperty("confab.cli.jar", ""),
                         "JAVA",
