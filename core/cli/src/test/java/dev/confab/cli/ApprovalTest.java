@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ApprovalTest {
 
     @RegisterExtension
-    static final ShopCluster shop = new ShopCluster();
+    static final ShopCluster shop = ShopCluster.ofOne();
 
     private static final Map<String, String> BEFORE = Map.of("a", "1", "b", "1");
 

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.testing.TestSealKey;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -19,26 +22,44 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The jar as it is used: in a process of its own, without flags and without anything beside it. */
+/** The jar as it is used: in a process of its own, and without anything beside it. */
 class CliJarIT {
 
     @RegisterExtension
-    static final ShopCluster shop = new ShopCluster();
+    static final ShopCluster shop = ShopCluster.ofOne();
 
     private static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final String JAR = System.getProperty("confab.cli.jar", "");
 
+    /** A file with the options that make a JVM start quickly. */
+    private static Path options;
+
     @TempDir
     Path home;
+
+    /** Most of a command's time goes to loading classes. If this JVM cannot write an archive of them, the others start without one. */
+    @BeforeAll
+    static void archiveClasses(@TempDir Path directory) throws Exception {
+        Path archive = directory.resolve("confab.jsa");
+        options = Files.writeString(
+                directory.resolve("options"), "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable\n");
+        exitCode(process(List.of(JAVA, "@" + options, "-XX:ArchiveClassesAtExit=" + archive, "-jar", JAR, "get"))
+                .redirectOutput(Redirect.DISCARD)
+                .redirectError(Redirect.DISCARD)
+                .start());
+        String quoted = '"' + archive.toString().replace('\\', '/') + '"';
+        Files.writeString(options, "-XX:SharedArchiveFile=" + quoted, StandardOpenOption.APPEND);
+    }
 
     @Test
     void shouldPrintAValueInAnyScriptAndNothingElse() throws Exception {
         // given
         shop.map("jar/one").put("greeting", "\u4f60\u597d").join();
 
-        // when
-        Process get = start("get", "jar/one", "greeting");
+        // when it runs without flags
+        Process get = process(List.of(JAVA, "-jar", JAR, "get", "jar/one", "greeting"))
+                .start();
         byte[] out = get.getInputStream().readAllBytes();
         byte[] err = get.getErrorStream().readAllBytes();
 
@@ -53,7 +74,7 @@ class CliJarIT {
     void shouldRunANodeThatLogsAndClosesOnSigterm() throws Exception {
         Ended ended = shell("""
                 unset CONFAB_SEEDS; mkfifo ready
-                "$JAVA" -XX:TieredStopAtLevel=1 -jar "$JAR" node --listen 127.0.0.1:0 --status-page 127.0.0.1:0 > ready &
+                "$JAVA" @"$OPTIONS" -jar "$JAR" node --listen 127.0.0.1:0 --status-page 127.0.0.1:0 > ready &
                 exec < ready; read line; echo "$line"; kill $!; cat; wait $!""");
 
         assertThat(ended.exitCode()).as(ended.err()).isZero();
@@ -229,9 +250,9 @@ class CliJarIT {
     private Ended shell(String line) throws Exception {
         Files.writeString(
                 home.resolve("line.sh"),
-                "confab() { \"$JAVA\" -Xmx64m -XX:TieredStopAtLevel=1 -jar \"$JAR\" \"$@\"; }\n" + line + "\n");
+                "confab() { \"$JAVA\" -Xmx64m @\"$OPTIONS\" -jar \"$JAR\" \"$@\"; }\n" + line + "\n");
         ProcessBuilder builder = process(List.of("sh", "line.sh")).directory(home.toFile());
-        builder.environment().putAll(Map.of("JAVA", JAVA, "JAR", JAR));
+        builder.environment().putAll(Map.of("JAVA", JAVA, "JAR", JAR, "OPTIONS", options.toString()));
         Process process = builder.redirectOutput(home.resolve("out").toFile())
                 .redirectError(home.resolve("err").toFile())
                 .start();
@@ -245,7 +266,7 @@ class CliJarIT {
     }
 
     private static Process start(String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(JAVA, "-jar", JAR));
+        List<String> command = new ArrayList<>(List.of(JAVA, "@" + options, "-jar", JAR));
         command.addAll(List.of(arguments));
         return process(command).start();
     }

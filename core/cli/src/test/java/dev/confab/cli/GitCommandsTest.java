@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class GitCommandsTest {
 
     @RegisterExtension
-    static final ShopCluster shop = new ShopCluster();
+    static final ShopCluster shop = ShopCluster.ofThree();
 
     @TempDir
     Path home;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class KeyCommandsTest {
 
     @RegisterExtension
-    static final ShopCluster shop = new ShopCluster();
+    static final ShopCluster shop = ShopCluster.ofOne();
 
     @TempDir
     Path home;

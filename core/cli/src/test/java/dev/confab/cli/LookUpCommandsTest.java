@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class LookUpCommandsTest {
 
     @RegisterExtension
-    static final ShopCluster shop = new ShopCluster();
+    static final ShopCluster shop = ShopCluster.ofOne();
 
     @BeforeEach
     void write() {

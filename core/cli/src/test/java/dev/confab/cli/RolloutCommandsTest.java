@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class RolloutCommandsTest {
 
     @RegisterExtension
-    static final ShopCluster shop = new ShopCluster();
+    static final ShopCluster shop = ShopCluster.ofThree();
 
     @Test
     void shouldStartShowAndPromote() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class RolloutWaitTest {
 
     @RegisterExtension
-    static final ShopCluster shop = new ShopCluster();
+    static final ShopCluster shop = ShopCluster.ofThree();
 
     @Test
     void shouldPrintOnlyTheIdAndEndOnceTheFirstStepIsApplied() {

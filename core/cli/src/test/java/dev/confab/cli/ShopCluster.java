@@ -3,6 +3,7 @@ package dev.confab.cli;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.ConfigMap;
+import dev.confab.Durability;
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
 import dev.confab.fixtures.FreePorts;
@@ -33,7 +34,8 @@ import org.junit.jupiter.api.extension.ClassTemplateInvocationContextProvider;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
-/** Three nodes on loopback in this JVM, one cluster for all test classes, and the commands that are run against it. A class with
+/**
+ * Voters on loopback in this JVM, one cluster for all tests of a class, and the commands that are run against it. A class with
  * {@code @ClassTemplate} runs twice: with commands that are members, and through a URL of a second cluster.
  */
 final class ShopCluster implements BeforeAllCallback, ClassTemplateInvocationContextProvider {
@@ -43,13 +45,27 @@ final class ShopCluster implements BeforeAllCallback, ClassTemplateInvocationCon
     private static final String LOGIN = System.getProperty("user.name");
     private static final Pattern FOR_MEMBERS = Pattern.compile("sealing set .*|backup .*");
 
+    private final int voters;
     private Nodes nodes;
     private boolean isThroughUrl;
+
+    private ShopCluster(int voters) {
+        this.voters = voters;
+    }
+
+    /** For tests that need no second voter: three take two seconds longer to start and close. */
+    static ShopCluster ofOne() {
+        return new ShopCluster(1);
+    }
+
+    static ShopCluster ofThree() {
+        return new ShopCluster(3);
+    }
 
     /** What came of a command. Immutable. */
     record Ended(int exitCode, String out, String err) {}
 
-    /** The nodes themselves, closed by JUnit when all tests are over. */
+    /** The nodes themselves, closed by JUnit after the last test that uses them. */
     record Nodes(Path home, List<String> addresses, List<String> apis, List<Confab> all) implements AutoCloseable {
 
         static Nodes start(int count) {
@@ -85,6 +101,7 @@ final class ShopCluster implements BeforeAllCallback, ClassTemplateInvocationCon
                     .httpApi(HttpApi.on(apis.get(index))
                             .token(LOGIN, home.resolve("token"), Right.SCHEMA, Grant.EVERYTHING))
                     .dataDirectory(home.resolve(name))
+                    .durability(Durability.PROCESS)
                     .electionTimeout(Duration.ofSeconds(2)) // a busy machine is no reason to elect another leader
                     .build());
             all.add(node);
@@ -146,9 +163,8 @@ final class ShopCluster implements BeforeAllCallback, ClassTemplateInvocationCon
 
     private void use(ExtensionContext context, boolean throughUrl) {
         isThroughUrl = throughUrl;
-        nodes = context.getRoot()
-                .getStore(Namespace.GLOBAL)
-                .getOrComputeIfAbsent(List.of(Nodes.class, throughUrl), key -> Nodes.start(3), Nodes.class);
+        nodes = context.getStore(Namespace.GLOBAL)
+                .getOrComputeIfAbsent(List.of(Nodes.class, throughUrl), key -> Nodes.start(voters), Nodes.class);
     }
 
     boolean isThroughUrl() {
