@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.confab.ConfigMap;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.internal.api.Problem;
@@ -15,6 +16,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,9 +91,10 @@ final class ProxyTest {
 
     @Test
     void shouldReadAListWholeIfAnOlderNodeIsAskedForALaterPage() {
+        ConfigMap pages = shop.all().get(0).map("pages");
         for (String key : List.of("a", "b", "c")) {
-            user.run("put pages " + key + " " + "x".repeat(ClusterClient.PAGE_BYTES / 2));
-            user.run("put pages " + key + " small --for 1h");
+            pages.put(key, "x".repeat(ClusterClient.PAGE_BYTES / 2)).join();
+            pages.put(key, "small", Duration.ofHours(1)).join();
         }
         AtomicInteger laterPages = new AtomicInteger();
         proxy.createContext("/confab/v1/pending", exchange -> {

@@ -112,7 +112,7 @@ final class RecoverRunningTest {
     void shouldTakeTheNewerBackupThatWaitingPodsName() throws IOException {
         // given
         Path backups = Files.createDirectory(home.resolve("backups"));
-        security = options -> options.backups(backups).liveWithin(Duration.ofSeconds(3));
+        security = options -> options.backups(backups).liveWithin(Duration.ofSeconds(1));
         found().close();
         nodes.get(1).map("app").within(ShopCluster.PATIENCE).put("key", "late").join();
         Confab pod = loseMajority(true);
