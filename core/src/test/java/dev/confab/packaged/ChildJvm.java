@@ -79,6 +79,11 @@ final class ChildJvm {
         return this;
     }
 
+    /** For tests that are not about a start without flags: a short program then needs less processor time. */
+    ChildJvm startingQuickly() {
+        return withOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+    }
+
     ChildJvm within(Duration limit) {
         timeout = limit;
         return this;

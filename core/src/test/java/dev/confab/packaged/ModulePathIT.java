@@ -54,9 +54,13 @@ final class ModulePathIT {
             FreePorts.address()
         };
 
-        ChildJvm.Ended alone = ChildJvm.sameJdk().run("-p", main);
-        ChildJvm.Ended restarted =
-                ChildJvm.sameJdk().with(yaml).with(nimbus).with(bouncyCastle).run("-p", main);
+        ChildJvm.Ended alone = ChildJvm.sameJdk().startingQuickly().run("-p", main);
+        ChildJvm.Ended restarted = ChildJvm.sameJdk()
+                .startingQuickly()
+                .with(yaml)
+                .with(nimbus)
+                .with(bouncyCastle)
+                .run("-p", main);
 
         assertThat(alone.err() + restarted.err()).isEmpty();
         assertThat(alone.out().lines().toList()).startsWith("Pool[size=4]", "twice 8", "page");

@@ -37,6 +37,7 @@ final class OlderLibrariesIT {
 
     private static ChildJvm.Ended run(Class<?> program, Path data) throws Exception {
         ChildJvm child = ChildJvm.sameJdk()
+                .startingQuickly()
                 .withOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=trace")
                 .withJarsOf(IT.resolve("older"))
                 .with(Path.of(System.getProperty("confab.jar")))

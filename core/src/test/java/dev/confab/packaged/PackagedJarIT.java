@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The jar as it is published, in JVMs of its own, without flags. */
+/** The jar as it is published, in JVMs of its own. Those that must start in silence have no flags. */
 class PackagedJarIT {
 
     private static final Path JAR = Path.of(System.getProperty("confab.jar"));
@@ -36,6 +36,7 @@ class PackagedJarIT {
     void shouldStartBesideAnApplicationWithItsOwnKryoAndGuava() throws Exception {
         // given
         ChildJvm child = ChildJvm.sameJdk()
+                .startingQuickly()
                 .withJarsOf(IT.resolve("before"))
                 .with(JAR)
                 .withJarsOf(IT.resolve("beside"))
@@ -87,6 +88,7 @@ class PackagedJarIT {
 
     private static ChildJvm besideTheJar() throws IOException {
         return ChildJvm.sameJdk()
+                .startingQuickly()
                 .with(JAR)
                 .withJarsOf(IT.resolve("beside"))
                 .withJarsOf(IT.resolve("log"))

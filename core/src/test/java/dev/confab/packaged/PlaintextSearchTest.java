@@ -42,6 +42,7 @@ class PlaintextSearchTest {
     @Test
     void shouldFindAPlainValueEverywhereAndASealedOneOnlyWhereItWasRead() throws Exception {
         ChildJvm.Ended ended = ChildJvm.sameJdk()
+                .startingQuickly()
                 .with(Path.of(System.getProperty("java.class.path")))
                 .within(Duration.ofMinutes(3))
                 .run(SecretsProgram.class.getName(), folder.toString());

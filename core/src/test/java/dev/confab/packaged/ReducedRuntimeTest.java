@@ -54,7 +54,8 @@ final class ReducedRuntimeTest {
 
     private static ChildJvm.Ended run(Class<?> program, Path data, String... options) throws Exception {
         ChildJvm child = ChildJvm.sameJdk()
-                .withOptions("-XX:TieredStopAtLevel=1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn")
+                .startingQuickly()
+                .withOptions("-Dorg.slf4j.simpleLogger.defaultLogLevel=warn")
                 .withOptions(options);
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
             child.with(Path.of(entry));
