@@ -6,11 +6,10 @@ import dev.confab.faulttest.environment.Environment;
 import dev.confab.faulttest.history.NodeRun;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What looks for leaks sees those that are there, and no others. */
 final class LeakCheckerTest {
@@ -53,18 +52,20 @@ final class LeakCheckerTest {
     }
 
     /** Proves that a real child that leaks one a round, on purpose, is seen to. */
-    @ParameterizedTest
-    @ValueSource(strings = {"threads", "descriptors", "heap"})
+    @Test
     @Tag("cluster")
-    void shouldSeeALeakOfOneARound(String what) {
+    void shouldSeeALeakOfOneARound() {
         try (ProcessCluster cluster = ProcessCluster.start(home, 1, Environment.plain())) {
             NodeProcess process = cluster.process(0);
-            for (int i = 0; i < ROUNDS; i++) {
-                process.ask("leak " + what, Duration.ofSeconds(30));
-                checker.add(process.life(), cluster.counts(0).orElseThrow());
+            for (String what : List.of("threads", "descriptors", "heap")) {
+                LeakChecker ofThisLeak = new LeakChecker();
+                for (int i = 0; i < ROUNDS; i++) {
+                    process.ask("leak " + what, Duration.ofSeconds(30));
+                    ofThisLeak.add(process.life(), cluster.counts(0).orElseThrow());
+                }
+
+                assertThat(ofThisLeak.check()).singleElement().asString().contains(what);
             }
         }
-
-        assertThat(checker.check()).singleElement().asString().contains(what);
     }
 }
