@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +38,7 @@ final class CheckoutIT {
     @Test
     void shouldChangeItsValuesWhileItRunsAndStartWhileAllOthersAreDown() {
         for (int number = 0; number < 3; number++) {
-            instances.add(start(number));
+            instances.add(start(number, List.of()));
         }
         awaitAnswer(instances, "Welcome, this takes at most 500 ms");
 
@@ -57,22 +58,25 @@ final class CheckoutIT {
         instances.get(0).kill();
         last.stop();
         instances.clear();
-        instances.add(start(numberOf(last)));
+        // Nobody can confirm its copy, and by default it would wait 3 s for that.
+        instances.add(start(numberOf(last), List.of("--confab.live-start-within=100ms")));
         awaitAnswer(instances, "Hello, this takes at most 300 ms");
     }
 
-    private Instance start(int number) {
+    private Instance start(int number, List<String> more) {
         String seeds =
                 ports.subList(0, 3).stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+        List<String> arguments = new ArrayList<>(List.of(
+                "--confab.seeds=" + seeds,
+                "--confab.listen=127.0.0.1:" + ports.get(number),
+                "--confab.data-directory=" + directory.resolve("checkout-" + number)));
+        arguments.addAll(more);
         return new Instance(
                 "checkout-" + number,
                 number == 2 ? newestJdk().orElse(ownJdk()) : ownJdk(),
                 ports.get(3 + number),
                 directory,
-                List.of(
-                        "--confab.seeds=" + seeds,
-                        "--confab.listen=127.0.0.1:" + ports.get(number),
-                        "--confab.data-directory=" + directory.resolve("checkout-" + number)));
+                arguments);
     }
 
     private static int numberOf(Instance instance) {
@@ -80,11 +84,16 @@ final class CheckoutIT {
     }
 
     private void awaitAnswer(List<Instance> all, String answer) {
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(all)
-                        .as(this::logs)
-                        .allSatisfy(instance ->
-                                assertThat(instance.get("/checkout")).isEqualTo(answer)));
+        try {
+            for (Instance instance : all) {
+                await(instance.name())
+                        .pollDelay(Duration.ZERO)
+                        .atMost(PATIENCE)
+                        .until(() -> instance.get("/checkout"), answer::equals);
+            }
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError(logs(), e);
+        }
     }
 
     private Instance leader() {
