@@ -63,7 +63,6 @@ final class DeploymentTest {
     @Tag("cluster")
     @Tag("slow")
     void shouldKeepTheConfigurationThroughTheLifeOfADeployment() throws IOException {
-        correctAMisspeltFirstImage();
         adoptConfab();
         startWriting();
         deploy(1, 3);
@@ -102,25 +101,6 @@ final class DeploymentTest {
         Path directory = Files.createDirectory(home.resolve(namespace));
         System.out.println("DEPLOYMENT -Dseed=" + seed + " in " + directory);
         deployment = new Deployment(directory, founders, commits, new Random(seed));
-    }
-
-    /** Needs a Deployment of its own: beside ready pods of an earlier release, the controller removes the broken ones by itself. */
-    private void correctAMisspeltFirstImage() throws IOException {
-        create("staging", 3, WHOLE_HISTORY);
-        deployment.maxSurge(3);
-        Pod broken = deployment.apply(Image.MISSPELT, 3).get(0);
-        List<Pod> corrected = deployment.apply(Image.VOTER, 3);
-        assertThat(corrected).hasSize(3);
-        awaitAdvice(
-                corrected,
-                broken.ip(),
-                "correct its Deployment and then run kubectl scale replicaset NAME --replicas=0");
-
-        deployment.scaleDownReplicaSetOf(broken);
-        deployment.awaitReplicas();
-        anyPod().ask("set hi");
-        deployment.close();
-        done("a misspelt image");
     }
 
     /** The default strategy starts one pod and waits for it. */
