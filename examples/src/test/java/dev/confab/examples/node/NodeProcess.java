@@ -56,6 +56,7 @@ final class NodeProcess {
         List<String> flags = List.of(
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=info",
                 "-Dorg.slf4j.simpleLogger.log.io.atomix=info");
         this.jvm = ChildJvm.start(NodeMain.class, flags, arguments, this::sort, () -> lines.add(END));

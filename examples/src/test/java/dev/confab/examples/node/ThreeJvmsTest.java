@@ -17,16 +17,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes in three processes, which are killed as the operating system kills: SIGKILL, no goodbye. */
+/**
+ * Three nodes in three processes, which are killed as the operating system kills: SIGKILL, no goodbye. The tests share the cluster, and
+ * each starts again what it has killed.
+ */
 @Tag("cluster")
 @Tag("slow")
 @Tag("alone")
+@TestMethodOrder(OrderAnnotation.class)
 final class ThreeJvmsTest {
 
     private static final Duration FAILOVER_MAX = Duration.ofSeconds(5);
@@ -36,20 +44,31 @@ final class ThreeJvmsTest {
     private static final int WRITES = 300;
 
     @RegisterExtension
-    final ThreeJvms cluster = new ThreeJvms();
+    static final ThreeJvms cluster = new ThreeJvms();
 
     @TempDir
-    private Path home;
+    private static Path home;
 
-    @AfterEach
-    void close() {
-        cluster.close();
+    @BeforeAll
+    static void start() throws IOException {
+        cluster.startAll(home);
+    }
+
+    /** Proves that a node stops in time and that no thread of it keeps the JVM alive. */
+    @AfterAll
+    static void quitAll() {
+        try (cluster) {
+            for (NodeProcess node : cluster.nodes()) {
+                node.type("quit");
+                assertThat(node.awaitExit(QUIT_MAX)).as(node::dump).isZero();
+            }
+        }
     }
 
     /** Proves that a killed leader costs the others at most an election, and that it finds back to their history. */
     @Test
-    void shouldGoOnWithoutItsKilledLeaderAndTakeItBack() throws IOException, URISyntaxException {
-        cluster.startAll(home);
+    @Order(1) // a voter that another test has just restarted would prolong the failover
+    void shouldGoOnWithoutItsKilledLeaderAndTakeItBack() throws URISyntaxException {
         Path orders = Path.of(NodeMain.class.getResource("/shop/orders.yml").toURI());
         cluster.node("orders-1").ask("import prod/shop/orders " + orders + " prod");
         cluster.awaitEqualHeads();
@@ -73,14 +92,12 @@ final class ThreeJvmsTest {
         String head = cluster.awaitEqualHeads();
         back.ask("put prod/shop/orders written.by " + lost);
         assertThat(cluster.awaitEqualHeads()).isNotEqualTo(head);
-        quitAll();
     }
 
     /** Proves that a temporary value falls back once where its leader is killed before the time and nobody writes. */
     @Test
-    void shouldFallBackOnceWithoutTheLeaderThatWasKilled() throws IOException {
+    void shouldFallBackOnceWithoutTheLeaderThatWasKilled() {
         // given
-        cluster.startAll(home);
         String lost = cluster.leader();
         List<NodeProcess> others = cluster.nodes().stream()
                 .filter(node -> !node.name().equals(lost))
@@ -108,13 +125,11 @@ final class ThreeJvmsTest {
             assertThat(node.news().stream().filter(line -> line.contains("limit = low (was high)")))
                     .hasSize(1);
         }
-        quitAll();
     }
 
     /** Proves that what was acknowledged is on disks, and that nothing is there that nobody wrote. */
     @Test
     void shouldKeepEveryAcknowledgedWriteWhenAllAreKilledAtOnce() throws IOException {
-        cluster.startAll(home);
         Map<String, String> acknowledged = new ConcurrentHashMap<>();
         List<CompletableFuture<Void>> writers = cluster.nodes().stream()
                 .map(node -> CompletableFuture.runAsync(() -> writeUntilGone(node, acknowledged)))
@@ -127,15 +142,15 @@ final class ThreeJvmsTest {
 
         for (NodeProcess node : cluster.nodes()) {
             sync(node);
-            Map<String, String> found = list(node, "prod/shop/orders");
+            Map<String, String> found = list(node, "prod/shop/written");
             assertThat(found).containsAllEntriesOf(acknowledged);
             assertThat(found)
                     .as("one write of each writer had no answer yet")
                     .hasSizeLessThanOrEqualTo(acknowledged.size() + writers.size());
         }
         assertCopiesAndLedgerAgree();
-        cluster.node("orders-2").ask("put prod/shop/orders after all");
-        assertThat(list(cluster.node("orders-2"), "prod/shop/orders")).containsEntry("after", "all");
+        cluster.node("orders-2").ask("put prod/shop/written after all");
+        assertThat(list(cluster.node("orders-2"), "prod/shop/written")).containsEntry("after", "all");
         assertCopiesAndLedgerAgree();
     }
 
@@ -144,7 +159,6 @@ final class ThreeJvmsTest {
     void shouldCarryRealFilesToEveryNode() throws IOException {
         Path data = Path.of(System.getProperty("confab.shared", "../../shared"), "data");
         assumeTrue(Files.isDirectory(data), "skipped: no real configuration files under " + data.toAbsolutePath());
-        cluster.startAll(home);
 
         Map<String, Map<String, String>> expected = new TreeMap<>();
         for (Path file : realFiles(data)) {
@@ -220,7 +234,7 @@ final class ThreeJvmsTest {
         boolean isGone = false;
         for (int i = 0; !isGone; i++) {
             String key = node.name() + "." + i;
-            NodeProcess.Answer answer = node.tryAsk("put prod/shop/orders " + key + " value " + i);
+            NodeProcess.Answer answer = node.tryAsk("put prod/shop/written " + key + " value " + i);
             isGone = answer.isGone();
             if (answer.isOk()) {
                 acknowledged.put(key, "value " + i);
@@ -251,13 +265,5 @@ final class ThreeJvmsTest {
         return node.ask("list " + namespace).stream()
                 .map(line -> line.split(" = ", 2))
                 .collect(Collectors.toMap(parts -> parts[0], parts -> Escapes.unescape(parts[1])));
-    }
-
-    /** Proves that a node stops in time and that no thread of it keeps the JVM alive. */
-    private void quitAll() {
-        for (NodeProcess node : cluster.nodes()) {
-            node.type("quit");
-            assertThat(node.awaitExit(QUIT_MAX)).isZero();
-        }
     }
 }
