@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class KeyCommandsTest {
 
     @RegisterExtension
-    static final ShopCluster shop = ShopCluster.ofOne();
+    static final ShopCluster shop = ShopCluster.ofThreeOrOneBehindUrl();
 
     @TempDir
     Path home;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class LookUpCommandsTest {
 
     @RegisterExtension
-    static final ShopCluster shop = ShopCluster.ofOne();
+    static final ShopCluster shop = ShopCluster.ofThreeOrOneBehindUrl();
 
     @BeforeEach
     void write() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class NamespaceCommandsTest {
 
     @RegisterExtension
-    static final ShopCluster shop = ShopCluster.ofOne();
+    static final ShopCluster shop = ShopCluster.ofThreeOrOneBehindUrl();
 
     @TempDir
     Path home;

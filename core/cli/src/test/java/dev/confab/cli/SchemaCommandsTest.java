@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class SchemaCommandsTest {
 
     @RegisterExtension
-    static final ShopCluster shop = ShopCluster.ofOne();
+    static final ShopCluster shop = ShopCluster.ofThreeOrOneBehindUrl();
 
     @Test
     void shouldSetWhatItPrintedWithoutAChange() {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SealingCommandsTest {
 
     @RegisterExtension
-    static final ShopCluster shop = ShopCluster.ofOne();
+    static final ShopCluster shop = ShopCluster.ofThreeOrOneBehindUrl();
 
     private final TestSealKey key = TestSealKey.generate();
     private final TestSealKey next = TestSealKey.generate();

@@ -45,21 +45,28 @@ final class ShopCluster implements BeforeAllCallback, ClassTemplateInvocationCon
     private static final String LOGIN = System.getProperty("user.name");
     private static final Pattern FOR_MEMBERS = Pattern.compile("sealing set .*|backup .*");
 
-    private final int voters;
+    private final int votersForMembers;
+    private final int votersBehindUrl;
     private Nodes nodes;
     private boolean isThroughUrl;
 
-    private ShopCluster(int voters) {
-        this.voters = voters;
+    private ShopCluster(int votersForMembers, int votersBehindUrl) {
+        this.votersForMembers = votersForMembers;
+        this.votersBehindUrl = votersBehindUrl;
     }
 
-    /** For tests that need no second voter: three take two seconds longer to start and close. */
+    /** For tests that need no second voter, and in which few commands join. Three voters take two seconds longer to start and close. */
     static ShopCluster ofOne() {
-        return new ShopCluster(1);
+        return new ShopCluster(1, 1);
+    }
+
+    /** For tests that need no second voter, and in which many commands join: a node serves only four newcomers in two seconds. */
+    static ShopCluster ofThreeOrOneBehindUrl() {
+        return new ShopCluster(3, 1);
     }
 
     static ShopCluster ofThree() {
-        return new ShopCluster(3);
+        return new ShopCluster(3, 3);
     }
 
     /** What came of a command. Immutable. */
@@ -163,6 +170,7 @@ final class ShopCluster implements BeforeAllCallback, ClassTemplateInvocationCon
 
     private void use(ExtensionContext context, boolean throughUrl) {
         isThroughUrl = throughUrl;
+        int voters = throughUrl ? votersBehindUrl : votersForMembers;
         nodes = context.getStore(Namespace.GLOBAL)
                 .getOrComputeIfAbsent(List.of(Nodes.class, throughUrl), key -> Nodes.start(voters), Nodes.class);
     }
