@@ -12,7 +12,9 @@ import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +37,15 @@ final class FleetSimulationTest {
 
     private static final int SECONDS_MAX = 2 * 3600;
 
+    /** By seed; two tests share these runs. */
+    private static final Map<Integer, Scenario> failingStartRuns = new HashMap<>();
+
     @Test
     void shouldPromoteAHarmlessValueWithoutAPerson() {
         seeds().forEach(seed -> {
-            Scenario scenario = new Scenario(seed, Effect.NONE).run();
+            // If no pod starts with the candidates, a value that fails starts is harmless, and its run is the same.
+            Scenario failing = runWithFailingStarts(seed);
+            Scenario scenario = failing.orders.failedStarts == 0 ? failing : new Scenario(seed, Effect.NONE).run();
 
             if (!scenario.isAmbiguous()) {
                 assertThat(scenario.phase()).as("%s", scenario).isEqualTo(RolloutPhase.PROMOTED);
@@ -59,7 +66,7 @@ final class FleetSimulationTest {
     /** One pod that starts and is gone again may have been scaled down, so it takes two. */
     @Test
     void shouldAbortInTheStepInWhichTwoStartsFail() {
-        List<Scenario> failing = seeds().mapToObj(seed -> new Scenario(seed, Effect.FAILED_START).run())
+        List<Scenario> failing = seeds().mapToObj(FleetSimulationTest::runWithFailingStarts)
                 .filter(scenario -> scenario.stepOfSecondFailedStart > 0)
                 .toList();
 
@@ -88,6 +95,10 @@ final class FleetSimulationTest {
                 assertThat(alone.cluster.summary()).as("%s", alone).startsWith("aborted, step 1");
             }
         });
+    }
+
+    private static Scenario runWithFailingStarts(int seed) {
+        return failingStartRuns.computeIfAbsent(seed, absent -> new Scenario(seed, Effect.FAILED_START).run());
     }
 
     private static IntStream seeds() {
