@@ -18,17 +18,32 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What three voters, and the guests that came meanwhile, agree on while all write. Each test has its own namespaces. */
+/**
+ * What three voters and a guest agree on while all write. Each test has its own namespaces. Tests that leave more
+ * guests or large values behind run last, because those would slow down the others.
+ */
 @Tag("cluster")
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ConsistencyTest {
 
     @RegisterExtension
     private static final TestCluster cluster = TestCluster.ofThree().steady();
+
+    private static Confab guest;
+
+    @BeforeAll
+    static void join() {
+        guest = cluster.join("guest");
+    }
 
     @Test
     void shouldNeverShowHalfATransactionOnAnyNode() {
@@ -162,9 +177,9 @@ final class ConsistencyTest {
     }
 
     @Test
+    @Order(Order.DEFAULT + 2)
     void shouldCarryTheLargestValueThroughAFollowerAndAGuest() {
         Confab follower = cluster.node((cluster.leader() + 1) % 3);
-        Confab guest = cluster.join("guest-of-values");
         String large = "x".repeat(1024 * 1024);
 
         assertThat(follower.map("large")
@@ -186,8 +201,8 @@ final class ConsistencyTest {
     }
 
     @Test
+    @Order(Order.DEFAULT + 3)
     void shouldBringLargeImportsToEverybody() {
-        Confab early = cluster.join("guest-of-imports");
         Map<String, String> twoMegabytes = values(2_000, 1_000);
         Map<String, String> beyondAFrame = values(20_000, 440);
 
@@ -196,7 +211,7 @@ final class ConsistencyTest {
                 .within(TestCluster.PATIENCE)
                 .importValues(twoMegabytes, ImportMode.REPLACE)
                 .join();
-        ImportResult second = early.map("import/nine")
+        ImportResult second = guest.map("import/nine")
                 .within(TestCluster.PATIENCE)
                 .importValues(beyondAFrame, ImportMode.REPLACE)
                 .join();
@@ -205,7 +220,7 @@ final class ConsistencyTest {
                 .isEqualTo(new Outcome.Committed(first.outcome().revision(), true, first.token()));
         assertThat(second.outcome())
                 .isEqualTo(new Outcome.Committed(second.outcome().revision(), true, second.token()));
-        assertThat(early.map("import/nine").size()).isEqualTo(20_000);
+        assertThat(guest.map("import/nine").size()).isEqualTo(20_000);
         cluster.awaitEqualHeads();
         Confab late = cluster.launch("late-guest").awaitReady(TestCluster.PATIENCE);
         cluster.nodes().forEach(node -> {
@@ -225,13 +240,14 @@ final class ConsistencyTest {
     }
 
     @Test
+    @Order(Order.DEFAULT + 1)
     void shouldHaveAllOfItWhenAGuestIsReady() {
         for (int i = 0; i < 100; i++) {
             cluster.node(0).map("ready").put("n", "" + i).join();
         }
 
-        Confab guest = cluster.launch("guest-that-counts").awaitReady(TestCluster.PATIENCE);
+        Confab newcomer = cluster.launch("guest-that-counts").awaitReady(TestCluster.PATIENCE);
 
-        assertThat(guest.map("ready").get("n")).contains("99");
+        assertThat(newcomer.map("ready").get("n")).contains("99");
     }
 }
