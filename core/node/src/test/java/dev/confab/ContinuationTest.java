@@ -4,6 +4,7 @@ import static dev.confab.testing.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.access.Right;
 import dev.confab.fixtures.FreePorts;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Real pods after the orderly end of their cluster. Crashes and races around the claim are in {@code FoundingSimulationTest}. */
 @Tag("cluster")
@@ -60,6 +62,7 @@ final class ContinuationTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldGoOnWithEverythingBesideATenantThatMissesNoChange() {
         // given
         TestSealKey key = TestSealKey.generate();
@@ -113,6 +116,7 @@ final class ContinuationTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldLetAReturningLastVoterLeadOnlyByAClaim() throws IOException {
         found().close();
         Confab returned = ready(pod("first"));
@@ -145,6 +149,7 @@ final class ContinuationTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldWaitForASilentAddressAndMeanwhileNotBeReadyWithAnOldCopy() throws IOException {
         // given
         Confab old = found();
@@ -169,6 +174,7 @@ final class ContinuationTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldNotBeReadyBelowTheNewestBackupAfterACrash() throws IOException {
         Confab old = found();
         ready(follower("other", service).dataDirectory(home.resolve("other"))).close();
@@ -186,6 +192,7 @@ final class ContinuationTest {
 
     /** The pods on the copy reach the same counter of epochs as the living cluster, and then a higher one. */
     @Test
+    @Execution(CONCURRENT)
     void shouldNeverOverwriteALivingClusterFromACopyOfItsDirectory() throws IOException {
         // given
         found().close();

@@ -2,6 +2,7 @@ package dev.confab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.testing.TestCluster;
 import dev.confab.watch.Watch;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** A node whose copy on disk fails, is damaged, or is another cluster's. */
 @Tag("cluster")
@@ -41,6 +43,7 @@ final class CopyOnDiskTest {
 
     /** Proves that a disk that takes no copy costs neither reads nor writes nor listeners, is said in the status, and passes. */
     @Test
+    @Execution(CONCURRENT)
     void shouldGoOnWithoutItsCopyAndSaySo() throws IOException {
         cluster = TestCluster.of(home, 1).startAll();
         Confab node = cluster.node(0);
@@ -73,6 +76,7 @@ final class CopyOnDiskTest {
      * that the only voter does not wait for an election timeout.
      */
     @Test
+    @Execution(CONCURRENT)
     void shouldReadItsOwnLogBeforeItIsReady() throws IOException {
         cluster = TestCluster.of(home, 1)
                 .tuned(options ->
@@ -111,6 +115,7 @@ final class CopyOnDiskTest {
 
     /** Proves that a file of another cluster does not keep a node down that has one of its own, nor the commits behind that. */
     @Test
+    @Execution(CONCURRENT)
     void shouldStartFromTheOneBeforeWhereTheNewestIsForeign() throws IOException {
         try (TestCluster other = TestCluster.of(elsewhere, 1).startAll()) {
             other.node(0).map("app").put("a", "foreign").join();
@@ -127,6 +132,7 @@ final class CopyOnDiskTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldStartFromTheOneBeforeWhereTheNewestIsDamagedAndCatchUp() throws IOException {
         leaveTwoGenerations();
         Files.write(home.resolve("node-0").resolve(COPY), new byte[100]);

@@ -5,6 +5,7 @@ import static dev.confab.testing.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.fixtures.FreePorts;
 import dev.confab.gossip.transport.ClusterSecret;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Real nodes with the option {@code founders}. The discovery lists them by a host name that none of them advertises. */
 @Tag("cluster")
@@ -44,6 +46,7 @@ final class DiscoveryFoundingTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldAbandonAFoundingWhoseCoFoundersWereDeletedAndFoundWithTheirSuccessors() throws IOException {
         // given a founder that has opened its ledger, with two co-founders that cannot create theirs
         List<Address> answer = addresses(0, 1, 2);
@@ -71,6 +74,7 @@ final class DiscoveryFoundingTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldReportOnBothSidesAndNeverMergeWhenTheDiscoveryListsTwoClusters() {
         // given two clusters whose answers left each other out
         List<Address> first = new CopyOnWriteArrayList<>(addresses(0));

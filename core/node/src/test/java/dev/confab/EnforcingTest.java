@@ -5,6 +5,7 @@ import static dev.confab.testing.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.access.AccessMode;
 import dev.confab.access.Right;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Enforcing with options that differ between nodes. */
 @Tag("cluster")
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class EnforcingTest {
 
     @Test
+    @Execution(CONCURRENT)
     void shouldEnforceOnlyIfAllVotersAnswerAndHaveTheSameOptions(@TempDir Path home) {
         try (TestCluster cluster =
                 TestCluster.of(home, 3).steady().believingOnlyVoters().startAll()) {
@@ -43,6 +46,7 @@ final class EnforcingTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldWarnOfMissingOptionsWhileEnforcing(@TempDir Path home) {
         try (TestCluster cluster =
                 TestCluster.of(home, 3).steady().believingOnlyVoters().startAll()) {

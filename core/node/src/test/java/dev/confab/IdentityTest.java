@@ -3,6 +3,7 @@ package dev.confab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.gossip.wire.Head;
 import dev.confab.internal.raft.storage.ConfigurationFile;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Disks that are emptied, exchanged or of another cluster: who a node is does not follow from its name. */
 @Tag("cluster")
@@ -50,6 +52,7 @@ final class IdentityTest {
 
     /** Proves that a node never takes in what a second cluster of the same name has, in whatever order they start. */
     @Test
+    @Execution(CONCURRENT)
     void shouldNeverMixTwoClustersOfOneName() {
         cluster = TestCluster.of(home, 1).startAll();
         other = TestCluster.of(elsewhere, 1).startAll();
@@ -100,6 +103,7 @@ final class IdentityTest {
 
     /** Proves that an emptied disk is another voter: it comes as a newcomer, takes over the log, and then has the old one's seat. */
     @Test
+    @Execution(CONCURRENT)
     void shouldComeBackAsANewcomerWhereItsDiskWasEmptied() {
         cluster = TestCluster.of(home, 3).startAll();
         cluster.node(0).map("app").put("a", "1").join();
@@ -126,6 +130,7 @@ final class IdentityTest {
 
     /** Proves that a voter whose promises alone were lost does not vote either. */
     @Test
+    @Execution(CONCURRENT)
     void shouldFollowWithoutAVoteWhereItsLedgerWasEmptied() throws IOException {
         cluster = TestCluster.of(home, 3).startAll();
         cluster.node(0).map("app").put("a", "1").join();
@@ -156,6 +161,7 @@ final class IdentityTest {
 
     /** Proves that two emptied seeds cannot found a cluster over the head of the third, which has the data. */
     @Test
+    @Execution(CONCURRENT)
     void shouldWaitForTheThirdWhereTwoDisksWereEmptied() {
         cluster = TestCluster.of(home, 3).startAll();
         cluster.node(0).map("app").put("a", "1").join();
@@ -184,6 +190,7 @@ final class IdentityTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldFormAnewWhereAllDisksWereEmptied() {
         cluster = TestCluster.of(home, 3).startAll();
         cluster.node(0).map("app").put("a", "1").join();
@@ -202,6 +209,7 @@ final class IdentityTest {
 
     /** Proves that one directory with parts of two clusters is refused, and that nothing of it is mixed. */
     @Test
+    @Execution(CONCURRENT)
     void shouldRefuseADirectoryMadeOfTwoClusters() throws IOException {
         cluster = TestCluster.of(home, 1).startAll();
         other = TestCluster.of(elsewhere, 1).startAll();
@@ -254,6 +262,7 @@ final class IdentityTest {
 
     /** The founding names its first disk, which must not pass for the voters that its files have lost. */
     @Test
+    @Execution(CONCURRENT)
     void shouldVoteAgainOnItsSecondDiskAfterLosingBothListsOfVoters() throws IOException {
         cluster = TestCluster.of(home, 3).startAll();
         cluster.stop(0);

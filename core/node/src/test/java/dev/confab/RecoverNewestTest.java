@@ -4,6 +4,7 @@ import static dev.confab.testing.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.access.Right;
 import dev.confab.fixtures.FreePorts;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** A recovery keeps the newest of all copies and backups, or refuses. The only voter returns with an old copy of its disk. */
 @Tag("cluster")
@@ -46,6 +48,7 @@ final class RecoverNewestTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldTakeTheCopyOfAFollowerOnlyIfItsCertificateIsTrusted() throws IOException {
         // given
         Confab voter = startAfterSavingItsDisk(voter());
@@ -84,6 +87,7 @@ final class RecoverNewestTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldTakeANewerBackupAndLetARestoreOutrankIt() throws IOException {
         // given
         Path backups = Files.createDirectory(home.resolve("backups"));

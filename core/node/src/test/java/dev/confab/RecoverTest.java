@@ -3,6 +3,7 @@ package dev.confab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** A majority of the voters is lost for good, and one node goes on. */
 @Tag("cluster")
@@ -37,6 +39,7 @@ final class RecoverTest {
 
     /** Proves that reads go on everywhere, that the survivor writes again, and that a follower takes the new epoch. */
     @Test
+    @Execution(CONCURRENT)
     void shouldGoOnWithOneNodeInANewEpoch() {
         Confab guest = cluster.join("guest");
         Head before = cluster.awaitEqualHeads();
@@ -70,6 +73,7 @@ final class RecoverTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldTakeTheMostAdvancedCopyThatItReaches() throws IOException {
         Confab guest = cluster.join("guest");
         cluster.stop(0);
@@ -96,6 +100,7 @@ final class RecoverTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldAbortTheRolloutThatASurvivorHas() {
         Confab guest = cluster.join("guest");
         String id = guest.rollout()
@@ -121,6 +126,7 @@ final class RecoverTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldRefuseWhereAMajorityAnswers() {
         cluster.stop(0);
 
@@ -137,6 +143,7 @@ final class RecoverTest {
 
     /** Proves the fence: a majority of the old voters that was only cut off steps aside, and what it wrote is not mixed in. */
     @Test
+    @Execution(CONCURRENT)
     void shouldFenceTheOldVotersWhenTheyReturn() {
         cluster.close();
         Confab.recover(cluster.options(0), SHORT.force());

@@ -2,6 +2,7 @@ package dev.confab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.fixtures.FreePorts;
 import dev.confab.fixtures.WideAreaNetwork;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Real nodes in three regions. */
 @Tag("cluster")
@@ -49,6 +51,7 @@ final class RegionsTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldSpreadTheVotersAroundOneThatWasPromotedUnderAnotherLeader() {
         tuning = options -> options.electionTimeout(TestCluster.STEADY).voterPatience(Duration.ofSeconds(1));
         found(List.of("eu-1", "eu-2", "eu-3"));
@@ -67,6 +70,7 @@ final class RegionsTest {
 
     /** The value takes five seconds to each voter, which is longer than the longest wait for a leader. */
     @Test
+    @Execution(CONCURRENT)
     void shouldKeepItsLeaderAndNotPushALargeValueBetweenRegions() {
         tuning = options -> options.electionTimeout(Duration.ofSeconds(2));
         found(ONE_IN_EACH);
@@ -87,6 +91,7 @@ final class RegionsTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldNameTheNodesOfARegionThatIsCutOffAlsoOnANewNode() {
         found(ONE_IN_EACH);
         join("eu-2", "us-2");
@@ -118,6 +123,7 @@ final class RegionsTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldSayThatItCannotReachTheLeaderUntilAnotherLeads() {
         found(ONE_IN_EACH);
         join("us-2");

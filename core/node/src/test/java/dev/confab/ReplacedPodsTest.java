@@ -4,6 +4,7 @@ import static dev.confab.testing.TestAuthority.VOTER;
 import static dev.confab.testing.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.RolloutStatus;
@@ -18,6 +19,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,6 +32,7 @@ final class ReplacedPodsTest {
 
     @Test
     @Tag("slow")
+    @Execution(CONCURRENT)
     void shouldKeepTheClusterFromOnePodToThreeAndBack() {
         try (Pods pods = new Pods(home, 1, UnaryOperator.identity())) {
             pods.deploy();
@@ -46,6 +49,7 @@ final class ReplacedPodsTest {
 
     @Test
     @Tag("slow")
+    @Execution(CONCURRENT)
     void shouldGiveTheVoteToAHolderOfCandidatesIfNoOtherPodRemains() {
         try (Pods pods = new Pods(home, 2, UnaryOperator.identity())) {
             Confab voter = pods.voters().get(0);

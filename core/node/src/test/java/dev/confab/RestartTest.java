@@ -3,6 +3,7 @@ package dev.confab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.fixtures.FreePorts;
 import dev.confab.model.IndeterminateWriteException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Three voters that go and come back, alone, together, and elsewhere. */
 @Tag("cluster")
@@ -31,8 +33,8 @@ final class RestartTest {
     private TestCluster cluster;
 
     @BeforeEach
-    void start() {
-        cluster = TestCluster.of(home, 3).startAll();
+    void create() {
+        cluster = TestCluster.of(home, 3);
     }
 
     @AfterEach
@@ -41,7 +43,9 @@ final class RestartTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldServeFromItsDiskWithoutAnyPeer() {
+        cluster.startAll();
         cluster.node(0).map("app").put("a", "1").join();
         cluster.awaitEqualHeads();
         cluster.close();
@@ -61,7 +65,9 @@ final class RestartTest {
 
     /** Proves that what an application binds once, right after its start, is what the cluster has, and not what the disk had. */
     @Test
+    @Execution(CONCURRENT)
     void shouldReadWhatWasWrittenWhileItWasAway() {
+        cluster.startAll();
         cluster.node(0).map("app").put("pool", "5").join();
         cluster.awaitEqualHeads();
         cluster.stop(2);
@@ -78,7 +84,9 @@ final class RestartTest {
 
     /** Proves that nobody is waited for whose machine says that it is down. */
     @Test
+    @Execution(CONCURRENT)
     void shouldNotWaitForNodesThatAreDown() {
+        cluster.startAll();
         cluster.node(0).map("app").put("a", "1").join();
         cluster.awaitEqualHeads();
         cluster.close();
@@ -92,7 +100,9 @@ final class RestartTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldServeFromItsDiskWhereASeedHasBecomeUnknown() {
+        cluster.startAll();
         cluster.node(0).map("app").put("a", "1").join();
         cluster.awaitEqualHeads();
         cluster.close();
@@ -104,7 +114,9 @@ final class RestartTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldLoseNothingThatWasAcknowledgedWhenAllStop() {
+        cluster.startAll();
         for (int i = 0; i < 50; i++) {
             cluster.node(i % 3).map("app").put("key-" + i, "value-" + i).join();
         }
@@ -121,7 +133,9 @@ final class RestartTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldBeFoundAgainAtAnotherPort() {
+        cluster.startAll();
         cluster.node(0).map("app").put("a", "1").join();
         cluster.stop(2);
 
@@ -141,9 +155,9 @@ final class RestartTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldReadOnWithoutAQuorumAndWriteAgainWithIt() {
-        cluster.close(); // the leader must stay in office for longer than the others take to close
-        cluster.steady().startAll();
+        cluster.steady().startAll(); // the leader must stay in office for longer than the others take to close
         int leader = cluster.leader();
         ConfigMap map = cluster.node(leader).map("app");
         // through the leader: without a recent view, it would refuse the next write before proposing it
@@ -177,7 +191,9 @@ final class RestartTest {
 
     /** A node is for a moment taken for its own twin when it comes back elsewhere; and a real twin stays outside. */
     @Test
+    @Execution(CONCURRENT)
     void shouldKeepASecondNodeOfOneNameOut() {
+        cluster.startAll();
         Confab first = cluster.join("guest");
         cluster.node(0).map("app").put("a", "1").join();
         Members.awaitHeard(cluster.nodes(), first); // a seed refuses a twin only while it is connected with the first

@@ -3,6 +3,7 @@ package dev.confab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.format.ConfigFormat;
 import dev.confab.model.VersionedValue;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Three voters in this JVM, and canaries that join them. */
 @Tag("cluster")
@@ -60,6 +62,7 @@ final class RolloutClusterTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldTakeBackAValueThatKillsItsProcess() throws Exception {
         cluster.node(0).map("app").put("pool", "10").join();
         cluster.awaitEqualHeads();
@@ -96,6 +99,7 @@ final class RolloutClusterTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldShowTheCandidateToReadsAndTheStableValueToWrites() {
         cluster.node(0).map("app").put("pool", "10").join();
         ConfabOptions options =
@@ -131,6 +135,7 @@ final class RolloutClusterTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldGoOnUnderAnotherLeaderWithOneVoterAtMost() {
         int leader = cluster.leader();
         RolloutControl control = cluster.node(0)
@@ -151,6 +156,7 @@ final class RolloutClusterTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldTellWhoAppliedWhoRejectsAndWhoIsBusy() {
 
         CompletableFuture<Void> released = new CompletableFuture<>();
@@ -177,6 +183,7 @@ final class RolloutClusterTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldAbortBeforeANodeThatIsUnwellLeaves() {
         String id;
         Setting<Integer> pool;
@@ -195,6 +202,7 @@ final class RolloutClusterTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldPreviewAndChooseAReaderBeforeAListenerOnTheWholeNamespace() {
         cluster.nodes().forEach(node -> node.map("app").listen(Watch.key("pool"), event -> {}));
         try (Confab other =

@@ -3,6 +3,7 @@ package dev.confab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.internal.node.LeaderCommands;
 import dev.confab.internal.state.Command;
@@ -13,6 +14,7 @@ import dev.confab.testing.TestCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** The rules of a cluster whose voters all run this release, and what they do when a later one upgrades them. */
 @Tag("cluster")
@@ -25,6 +27,7 @@ final class RulesUpgradeTest {
     private final TestCluster cluster = TestCluster.ofThree().steady();
 
     @Test
+    @Execution(CONCURRENT)
     void shouldFoundANewClusterByTheNewestRules() {
         Confab node = cluster.node(1);
         assertThat(node.status().rules()).isEqualTo(Rules.NEWEST.version());
@@ -42,6 +45,7 @@ final class RulesUpgradeTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldReadAndFollowAndSayWhatToDoWhenTheRulesAreNewerThanThisRelease() throws ReflectiveOperationException {
         cluster.node(0).map(SHOP).put("a", "1").join();
 

@@ -2,6 +2,7 @@ package dev.confab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.fixtures.FreePorts;
 import dev.confab.gossip.transport.ClusterSecret;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Probes in sealed datagrams, between real nodes. */
 @Tag("cluster")
@@ -31,6 +33,7 @@ final class SecretTest {
 
     /** Proves that nothing is rejected of what nodes of one secret send; that they do send datagrams, the next test shows. */
     @Test
+    @Execution(CONCURRENT)
     void shouldKnowEachOtherForAlive() {
         start("one secret of sixteen bytes or more", "one secret of sixteen bytes or more");
 
@@ -41,6 +44,7 @@ final class SecretTest {
 
     /** Proves that a wrong secret costs the datagrams, which are counted, and nothing else: connections do for all. */
     @Test
+    @Execution(CONCURRENT)
     void shouldLiveByConnectionsWhereASecretIsWrong() {
         start("one secret of sixteen bytes or more", "another secret of sixteen bytes");
 

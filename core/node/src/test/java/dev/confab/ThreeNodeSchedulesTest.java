@@ -2,6 +2,7 @@ package dev.confab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.history.HistoryRange;
 import dev.confab.history.PastCommit;
@@ -15,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Temporary values and scheduled changes where leaders come and go and nobody writes. */
 @Tag("cluster")
@@ -28,6 +30,7 @@ final class ThreeNodeSchedulesTest {
 
     /** Proves that an expiry needs neither the leader that took it nor a writer, and comes about once. */
     @Test
+    @Execution(CONCURRENT)
     void shouldFallBackOnceWhereTheLeaderIsClosedAroundThatTime() {
         // given
         int leader = cluster.leader();
@@ -58,6 +61,7 @@ final class ThreeNodeSchedulesTest {
 
     /** Proves that nothing happens twice while the leadership wanders from node to node. */
     @Test
+    @Execution(CONCURRENT)
     void shouldDoEachThingOnceWhileLeadersChange() {
         // given
         ConfigMap app = cluster.node(0).map("app");
@@ -98,6 +102,7 @@ final class ThreeNodeSchedulesTest {
 
     /** Proves that without a quorum nothing expires, and that it does as soon as there is one again. */
     @Test
+    @Execution(CONCURRENT)
     void shouldBeLateWithoutAQuorum() {
         // given
         int leader = cluster.leader();

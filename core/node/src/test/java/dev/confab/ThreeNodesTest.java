@@ -2,6 +2,7 @@ package dev.confab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.testing.TestCluster;
 import dev.confab.watch.Watch;
@@ -11,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Three voters in one JVM. */
 @Tag("cluster")
@@ -21,6 +23,7 @@ final class ThreeNodesTest {
     private final TestCluster cluster = TestCluster.ofThree();
 
     @Test
+    @Execution(CONCURRENT)
     void shouldBringAWriteOnAnyNodeToListenersOnAll() {
         List<WatchEvent> heard = new CopyOnWriteArrayList<>();
         cluster.nodes().forEach(node -> node.map("app").listen(Watch.key("a"), heard::add));
@@ -35,6 +38,7 @@ final class ThreeNodesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldGoOnWithoutItsLeaderAndTakeItBack() {
         cluster.node(0).map("app").put("a", "1").join();
         int leader = cluster.leader();
@@ -48,6 +52,7 @@ final class ThreeNodesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldServeANodeThatDoesNotVote() {
         cluster.node(0).map("app").put("a", "1").join();
 

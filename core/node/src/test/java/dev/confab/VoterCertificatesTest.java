@@ -6,6 +6,7 @@ import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.gossip.transport.ClusterSecret;
 import dev.confab.gossip.transport.Tls;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Real nodes that were told which certificates may vote. */
 @Tag("cluster")
@@ -43,6 +45,7 @@ final class VoterCertificatesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldLetAFollowerJoinThroughAFollowerAndExplainATypo() {
         cluster = TestCluster.of(home, 1);
         start(0, protectedAs(VOTER)).awaitReady(PATIENCE);
@@ -63,6 +66,7 @@ final class VoterCertificatesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldNeitherFoundNorRecoverNorRestoreWithoutAVotersCertificate() {
         cluster = TestCluster.of(home, 1);
         Confab lone = start(0, protectedAs(ORDERS));
@@ -78,6 +82,7 @@ final class VoterCertificatesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldSwitchTheOptionOnWithoutAStop() {
         cluster = TestCluster.of(home, 6);
         for (int i = 0; i < 6; i++) {
@@ -116,6 +121,7 @@ final class VoterCertificatesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldReportAndReplaceAVoterWithoutAVotersCertificate() {
         cluster = TestCluster.of(home, 4);
         start(0, TestAuthority.tls(VOTER));
@@ -141,6 +147,7 @@ final class VoterCertificatesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldVoteOnlyWhileARenewedCertificateIsAVoters() throws IOException {
         cluster = TestCluster.of(home, 1);
         install(VOTER);
@@ -156,6 +163,7 @@ final class VoterCertificatesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldTakeNoInvitationWithoutAVotersCertificate() {
         cluster = TestCluster.of(home, 1);
         Confab leader = start(0, TestAuthority.tls(VOTER)).awaitReady(PATIENCE);

@@ -3,6 +3,7 @@ package dev.confab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.fixtures.FreePorts;
 import dev.confab.runtime.PeerEvent;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Voters that die, leave and come, on real nodes. */
 @Tag("cluster")
@@ -64,6 +66,7 @@ final class VotersTest {
 
     /** Proves that a voter that stays away is replaced, that writes go on, and that it follows when it comes back too late. */
     @Test
+    @Execution(CONCURRENT)
     void shouldGiveTheSeatOfADeadVoterToALivingNode() {
         start(Duration.ofSeconds(2));
         cluster.node(0).map("app").put("before", "1").join();
@@ -91,6 +94,7 @@ final class VotersTest {
 
     /** Proves that labels count: another zone goes before the name, and one that may vanish comes last. */
     @Test
+    @Execution(CONCURRENT)
     void shouldGiveTheSeatToAnotherZoneAndNotToOneThatMayVanish() {
         patience = Duration.ofMinutes(5);
         cluster = TestCluster.of(home, 3)
@@ -118,6 +122,7 @@ final class VotersTest {
 
     /** Proves that a rolling deployment of nodes whose disks go with them keeps what was agreed on. */
     @Test
+    @Execution(CONCURRENT)
     void shouldKeepAllWhenEachVoterIsReplacedInTurnByANodeWithAnEmptyDisk() {
         start(Duration.ofMinutes(5));
         for (int i = 0; i < 3; i++) {
@@ -139,6 +144,7 @@ final class VotersTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldPromoteDemoteAndTransferByHand() {
         patience = Duration.ofMinutes(5);
         cluster = TestCluster.of(home, 3)
@@ -175,6 +181,7 @@ final class VotersTest {
 
     /** Proves that nodes know from their disks whether they vote, and with whom: the last ones vote that are no seeds. */
     @Test
+    @Execution(CONCURRENT)
     void shouldVoteWithTheSameAfterAllWereStopped() {
         start(Duration.ofMinutes(5));
         Confab fourth = guest("fourth", true);
@@ -200,6 +207,7 @@ final class VotersTest {
 
     /** Proves that voters find each other again that are no seeds, and whose seeds are gone. */
     @Test
+    @Execution(CONCURRENT)
     void shouldFindEachOtherAgainWhereNoSeedIsLeft() {
         start(Duration.ofSeconds(2)); // a seed that is closed may not find the time to give its seat away
         List<String> names = List.of("x", "y", "z");

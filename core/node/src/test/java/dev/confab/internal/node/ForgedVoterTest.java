@@ -7,6 +7,7 @@ import static dev.confab.testing.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.Confab;
 import dev.confab.Recovery;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** A member without a voter's certificate plays a voter among real nodes. */
 @Tag("cluster")
@@ -70,6 +72,7 @@ final class ForgedVoterTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldNotHearRaftUnderTheNameAndDiskMarkOfAVoter() {
         start(3);
         gossip(2, new Member(PeerId.of("member"), member.advertised(), 1));
@@ -94,6 +97,7 @@ final class ForgedVoterTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldKeepVotersTogetherAgainstForgedGossip() {
         start(3);
 
@@ -117,6 +121,7 @@ final class ForgedVoterTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldNotTakeOneVotersAnswerForThatOfAnAbsentOne() {
         cluster = TestCluster.of(home, 3).steady().believingOnlyVoters().startAll();
         int leader = cluster.leader();
@@ -140,6 +145,7 @@ final class ForgedVoterTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldNeitherYieldToATwinWithAnotherCertificateNorTakeItsInvitation() {
         Confab voter = start(1);
         Transport twin = peers.start(member("node-0").incarnation(1));
@@ -153,6 +159,7 @@ final class ForgedVoterTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldNotTakeAMembersAnswerAboutWhoVotes() {
         member.onRequest("seats.voters", (from, payload) -> CompletableFuture.completedFuture(INVENTED_VOTERS));
         List<Address> asked = List.of(member.advertised());
@@ -165,6 +172,7 @@ final class ForgedVoterTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldTakeReplacedValuesOnlyFromAVoter() {
         Confab voter = start(1);
         long revision = voter.map("orders").put("size", "1").join().revision();
@@ -196,6 +204,7 @@ final class ForgedVoterTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldRecoverThoughAMemberClaimsToBeAhead() {
         Head own = start(1).head();
         cluster.stop(0);

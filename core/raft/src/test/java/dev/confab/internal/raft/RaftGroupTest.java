@@ -2,6 +2,7 @@ package dev.confab.internal.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Three ledgers on a network that the test cuts. */
 @Tag("cluster")
@@ -88,6 +90,7 @@ final class RaftGroupTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldTellTheSameCommitsOnAll() {
         for (int i = 0; i < 100; i++) {
             propose(LedgerFixtures.put(listeners.get(leader()).head(), "key-" + i % 7, "value-" + i));
@@ -99,6 +102,7 @@ final class RaftGroupTest {
 
     /** Proves that a minority commits nothing and that nothing acknowledged is lost when the majority goes on. */
     @Test
+    @Execution(CONCURRENT)
     void shouldGoOnWithoutALeaderThatIsCutOffAndTakeItBack() {
         int old = leader();
         propose(LedgerFixtures.put(listeners.get(old).head(), "before", "1"));
@@ -122,6 +126,7 @@ final class RaftGroupTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldNotWriteTwiceWhatIsSentToTwoLeaders() {
         int first = leader();
         Request put = LedgerFixtures.put(listeners.get(first).head(), "once", "1");
@@ -135,6 +140,7 @@ final class RaftGroupTest {
 
     /** Proves that a voter that was away longer than the others' logs reach back is brought up by their snapshot. */
     @Test
+    @Execution(CONCURRENT)
     void shouldBringUpAVoterThatMissedMoreThanTheLogHolds() throws IOException {
         int away = (leader() + 1) % names.size();
         stop(away);

@@ -9,6 +9,7 @@ import static dev.confab.internal.raft.ChangingGroup.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.raft.guard.EngineDefect;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
 
 /** Voters that change while the group works. */
 @Tag("cluster")
@@ -46,6 +48,7 @@ final class VoterChangesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldBringANewcomerUpBeforeItVotes() {
         group = new ChangingGroup(home).found();
         group.put("before");
@@ -63,6 +66,7 @@ final class VoterChangesTest {
 
     /** Proves that the newcomer's vote counts: with it, and without the voter that is gone, there is a majority. */
     @Test
+    @Execution(CONCURRENT)
     void shouldReplaceADeadVoter() {
         group = new ChangingGroup(home).found();
         group.put("before");
@@ -91,6 +95,7 @@ final class VoterChangesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldComeBackWithTheVotersItHad() {
         group = new ChangingGroup(home).found();
         group.put("before");
@@ -107,6 +112,7 @@ final class VoterChangesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldTakeTheVoteFromAVoterAndGiveItBack() {
         group = new ChangingGroup(home).found();
         VoterId one = group.follower();
@@ -122,6 +128,7 @@ final class VoterChangesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldNotBeginAChangeWhileAnotherIsUnderWay() {
         group = new ChangingGroup(home).found();
         VoterId leader = group.leader();
@@ -137,6 +144,7 @@ final class VoterChangesTest {
 
     /** Proves that changes do not overlap: the engine notes the first change in a later step than the one in which the second is asked for. */
     @Test
+    @Execution(CONCURRENT)
     void shouldOtherwiseLetTwoChangesOverlap() {
         group = new ChangingGroup(home, EngineDefect.CHANGES_OVERLAP).found();
         Ledger leader = group.at(group.leader());
@@ -154,6 +162,7 @@ final class VoterChangesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldNotLeaveAChangeOpenThatWasAskedForBeforeTheEnd() {
         group = new ChangingGroup(home).found();
         VoterId id = group.leader();
@@ -183,6 +192,7 @@ final class VoterChangesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldNotPromoteWhoKnowsNothing() {
         group = new ChangingGroup(home).found();
         group.change(new VoterChange.Add(D)); // which is not running
@@ -193,6 +203,7 @@ final class VoterChangesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldNotRemoveAVoterWithoutWhomThereIsNoMajority() {
         group = new ChangingGroup(home).found();
         group.put("before");
@@ -214,6 +225,7 @@ final class VoterChangesTest {
 
     /** Proves that a voter that is gone need not confirm that it is gone. */
     @Test
+    @Execution(CONCURRENT)
     void shouldRemoveOneOfTwoAndGoOnChanging() {
         group = new ChangingGroup(home).found(List.of(A, B));
 
@@ -226,6 +238,7 @@ final class VoterChangesTest {
 
     /** Proves that a rolling deployment beside a crash does not end the changes. */
     @Test
+    @Execution(CONCURRENT)
     void shouldRemoveALivingVoterAndThenADeadOne() {
         group = new ChangingGroup(home).found();
         group.start(D, FOUNDERS);
@@ -242,6 +255,7 @@ final class VoterChangesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldNotLetALeaderRemoveItself() {
         group = new ChangingGroup(home).found();
         VoterId leader = group.leader();
@@ -251,6 +265,7 @@ final class VoterChangesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldHandOverToTheOneThatIsAskedFor() {
         group = new ChangingGroup(home).found();
         VoterId heir = group.follower();
@@ -266,6 +281,7 @@ final class VoterChangesTest {
 
     /** Proves that a member whose record of the voters is damaged takes no part until it is told again, and then does. */
     @Test
+    @Execution(CONCURRENT)
     void shouldBeToldAgainWhoVotesWhereItsRecordIsDamaged() throws IOException {
         group = new ChangingGroup(home).found();
         group.put("before");
@@ -286,6 +302,7 @@ final class VoterChangesTest {
 
     /** Proves that one copy is enough. */
     @Test
+    @Execution(CONCURRENT)
     void shouldKnowWhoVotesFromTheSecondCopy() throws IOException {
         group = new ChangingGroup(home).found();
         VoterId damaged = group.follower();
@@ -299,6 +316,7 @@ final class VoterChangesTest {
 
     /** Proves that a disk does not answer for another one that its node had before. */
     @Test
+    @Execution(CONCURRENT)
     void shouldNotAnswerForADiskThatIsGone() {
         group = new ChangingGroup(home).found();
 
@@ -307,6 +325,7 @@ final class VoterChangesTest {
     }
 
     @Test
+    @Execution(CONCURRENT)
     void shouldOtherwiseAnswerForADiskThatIsGone() {
         group = new ChangingGroup(home, EngineDefect.ANOTHER_DISK_ANSWERS).found();
 
@@ -320,6 +339,7 @@ final class VoterChangesTest {
 
     /** Proves that one that was away while its seat went to another hears of that from whoever is there. */
     @Test
+    @Execution(CONCURRENT)
     void shouldLearnWhoVotesWhileNoLeaderSpeaksToIt() {
         group = new ChangingGroup(home).found();
         VoterId away = group.follower();
