@@ -79,6 +79,8 @@
     <confab.tests.log-to-files>true</confab.tests.log-to-files>
     <!-- Real nodes mostly wait, so more tests run at once than there are cores. -->
     <confab.tests.forks>4</confab.tests.forks>
+    <!-- Set by the modules that have tests with @Execution(CONCURRENT). -->
+    <confab.tests.concurrent>false</confab.tests.concurrent>
     <confab.tests.slow.phase>none</confab.tests.slow.phase>
     <!-- The code of most tests is seldom hot, so the optimizing compiler would only take a core from them. -->
     <confab.tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</confab.tests.jvm>
@@ -407,6 +409,7 @@
             <systemPropertyVariables>
               <confab.shared>${confab.shared}</confab.shared>
               <confab.tests.log-to-files>${confab.tests.log-to-files}</confab.tests.log-to-files>
+              <junit.jupiter.execution.parallel.enabled>${confab.tests.concurrent}</junit.jupiter.execution.parallel.enabled>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>
               <org.slf4j.simpleLogger.showDateTime>true</org.slf4j.simpleLogger.showDateTime>
               <org.slf4j.simpleLogger.dateTimeFormat>HH:mm:ss.SSS</org.slf4j.simpleLogger.dateTimeFormat>

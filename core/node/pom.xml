@@ -17,6 +17,7 @@
 
   <properties>
     <confab.desugar.phase>process-test-classes</confab.desugar.phase>
+    <confab.tests.concurrent>true</confab.tests.concurrent>
   </properties>
 
   <dependencies>

@@ -117,7 +117,7 @@
             <configuration>
               <test>SpringCloudTest, LiveEqualsFreshTest</test>
               <reportNameSuffix>spring-cloud</reportNameSuffix>
-              <argLine>${confab.tests.jvm} -Dconfab.spring-cloud=true -Dsimulation.seeds=1</argLine>
+              <argLine>${confab.tests.jvm} -XX:+UseSerialGC -Dconfab.spring-cloud=true -Dsimulation.seeds=1</argLine>
               <forkCount>2</forkCount>
               <additionalClasspathDependencies>
                 <additionalClasspathDependency>

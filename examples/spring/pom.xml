@@ -143,6 +143,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
+          <argLine>-XX:TieredStopAtLevel=1</argLine>
           <systemPropertyVariables>
             <application.jar>${project.build.directory}/${project.build.finalName}.jar</application.jar>
           </systemPropertyVariables>

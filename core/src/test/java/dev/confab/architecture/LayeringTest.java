@@ -23,7 +23,16 @@ class LayeringTest {
     @Test
     void shouldOnlyNameWhatIsAllowed() {
         // given
-        List<Source> sources = Stream.of("gossip", "core/store", "core/raft", "core/node", "core/http", "core/spring", "core/cli", "examples", "benchmarks")
+        List<Source> sources = Stream.of(
+                        "gossip",
+                        "core/store",
+                        "core/raft",
+                        "core/node",
+                        "core/http",
+                        "core/spring",
+                        "core/cli",
+                        "examples",
+                        "benchmarks")
                 .flatMap(LayeringTest::mainSources)
                 .toList();
 

@@ -182,7 +182,8 @@ public final class Layers {
         if (!named.startsWith(INTERNAL_PREFIX)) {
             return !named.equals("dev.confab")
                     || !from.startsWith(INTERNAL_PREFIX)
-                    || (layer(from) > layer(INTERNAL_PREFIX + "node") && !area(from).equals("statuspage"));
+                    || (layer(from) > layer(INTERNAL_PREFIX + "node")
+                            && !area(from).equals("statuspage"));
         }
         Optional<String> program = program(from);
         if (program.isPresent()) {

@@ -116,7 +116,8 @@ class PackagedJarIT {
     void shouldLeaveNoLambdaOrRecordMethodForTheJvmToGenerate() throws IOException {
         try (JarFile jar = new JarFile(JAR.toFile())) {
             assertThat(jar.stream())
-                    .filteredOn(entry -> entry.getName().matches("dev/confab/(?!engine/|spring/|internal/spring/).*\\.class"))
+                    .filteredOn(entry ->
+                            entry.getName().matches("dev/confab/(?!engine/|spring/|internal/spring/).*\\.class"))
                     .isNotEmpty()
                     .allSatisfy(entry -> assertThat(jar.getInputStream(entry))
                             .asString(StandardCharsets.ISO_8859_1)

@@ -177,7 +177,8 @@ final class RandomListCommands {
         State then = random.oneOf(past.subList(Math.max(0, past.size() - PAST_STATES), past.size()));
         boolean isWhole = random.nextInt(3) == 0;
         SortedMap<String, @Nullable String> values = new TreeMap<>();
-        for (String key : isWhole ? then.namespace(namespace).keys() : edit(namespace).keySet()) {
+        for (String key :
+                isWhole ? then.namespace(namespace).keys() : edit(namespace).keySet()) {
             values.put(key, then.namespace(namespace).value(key));
         }
         String note = new RollbackNote(then.revision(), isWhole ? 0 : values.size()).text();

@@ -49,13 +49,12 @@ final class RandomTenantCommands {
     /** With one bound that the other commands reach. */
     private Quota quota() {
         Resource resource = random.oneOf(List.of(Resource.values()));
-        long max =
-                switch (resource) {
-                    case BYTES -> 2_000L * (1 + random.nextInt(6));
-                    case DAILY_BYTES -> 2_000L * (1 + random.nextInt(8));
-                    case NAMESPACES -> 1L + random.nextInt(20);
-                    default -> random.nextInt(2);
-                };
+        long max = switch (resource) {
+            case BYTES -> 2_000L * (1 + random.nextInt(6));
+            case DAILY_BYTES -> 2_000L * (1 + random.nextInt(8));
+            case NAMESPACES -> 1L + random.nextInt(20);
+            default -> random.nextInt(2);
+        };
         return Quota.standard().with(resource, max);
     }
 

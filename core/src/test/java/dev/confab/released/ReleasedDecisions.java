@@ -125,12 +125,11 @@ final class ReleasedDecisions {
 
     /** A leader proposes only what the rules of its cluster have. */
     private Command command() {
-        Command command =
-                switch (random.nextInt(10)) {
-                    case 0 -> tenants.next();
-                    case 1, 2, 3, 4 -> general.next(now);
-                    default -> lists.next(now);
-                };
+        Command command = switch (random.nextInt(10)) {
+            case 0 -> tenants.next();
+            case 1, 2, 3, 4 -> general.next(now);
+            default -> lists.next(now);
+        };
         return command.isFor(state().settings()) ? command : command();
     }
 

@@ -156,7 +156,8 @@ public final class ReleasedTenants {
     private static String describe(QuotaUse use) {
         StringBuilder text = new StringBuilder("quota " + use.prefix());
         for (Resource resource : Resource.values()) {
-            text.append(" " + resource + "=" + use.used(resource) + "/" + use.quota().max(resource));
+            text.append(" " + resource + "=" + use.used(resource) + "/"
+                    + use.quota().max(resource));
         }
         return text.toString();
     }

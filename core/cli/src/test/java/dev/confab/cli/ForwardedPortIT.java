@@ -45,9 +45,7 @@ final class ForwardedPortIT {
 
     @Test
     void shouldReadWaitPlanApplyRollBackAndBeDenied() throws Exception {
-        assumeTrue(
-                new ProcessBuilder("sh", "-c", "command -v curl").start().waitFor() == 0,
-                "curl is not installed");
+        assumeTrue(new ProcessBuilder("sh", "-c", "command -v curl").start().waitFor() == 0, "curl is not installed");
         TestIssuer issuer = new TestIssuer(home);
         Iterator<Integer> apiPorts = FreePorts.ports(3).iterator();
         List<Integer> used = new ArrayList<>();

@@ -59,6 +59,7 @@ class WholeModelTest {
 
     /** Each restart reads all commits so far, so many short runs cost less than a long one. */
     private static final int STEPS = 1_250;
+
     private static final List<String> NAMESPACES = List.of("prod/orders", "prod/billing", "test/orders");
     private static final HistoryOptions AMPLE = HistoryOptions.DEFAULT.commits(1_000_000);
     private static final Epoch EPOCH = new Epoch(1, 7);

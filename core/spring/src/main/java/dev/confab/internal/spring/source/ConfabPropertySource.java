@@ -31,7 +31,6 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
     /** Its name in the environment. */
     public static final String NAME = "confab";
 
-
     /** Named after {@link PropertyChanges}, as which the source is injected. */
     public static final String BEAN_NAME = "confabPropertyChanges";
 
