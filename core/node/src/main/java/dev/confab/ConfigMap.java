@@ -14,9 +14,11 @@ import dev.confab.internal.replica.Layers;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.EntryTable;
+import dev.confab.internal.state.NameRules;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.WholeList;
 import dev.confab.internal.state.seal.SealedText;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
@@ -196,7 +198,7 @@ public final class ConfigMap extends ConfigView {
         return update(List.of(new Condition.Version(name, key, expected)), new Operation.Put(name, key, value), false);
     }
 
-    /** Removes the key; the outcome is {@code Unchanged} where it does not exist. */
+    /** Removes the key; the outcome is {@code Unchanged} where it does not exist. For all items of a list, see {@link #list}. */
     public CompletableFuture<Outcome> remove(String key) {
         return update(List.of(), new Operation.Remove(name, key), false);
     }
@@ -204,6 +206,11 @@ public final class ConfigMap extends ConfigView {
     /** Removes the key if its version is still {@code expected}; otherwise the outcome is a {@code Conflict}. */
     public CompletableFuture<Outcome> removeIf(String key, long expected) {
         return update(List.of(new Condition.Version(name, key, expected)), new Operation.Remove(name, key), false);
+    }
+
+    /** Returns the list of that name, such as {@code hosts} or {@code routes[0].filters}; it need not exist yet. */
+    public ConfigList list(String listName) {
+        return new ConfigList(context, new WholeList(name, NameRules.requireKey(listName)), this::namespace);
     }
 
     @Override

@@ -3,12 +3,14 @@ package dev.confab;
 import dev.confab.history.Comparison;
 import dev.confab.internal.concurrent.Attachments;
 import dev.confab.internal.state.Change;
+import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.write.Encryption;
 import dev.confab.internal.write.Rehearsal;
+import dev.confab.internal.write.Warnings;
 import dev.confab.internal.write.WriteDifferences;
 import dev.confab.model.Outcome;
 import java.util.Collections;
@@ -39,11 +41,13 @@ public record DryRun(
 
     private static final Attachments<DryRun, List<String>> ABORTED = new Attachments<>(List.of());
 
+    private static final Attachments<DryRun, List<String>> WARNINGS = new Attachments<>(List.of());
+
     public DryRun {
         differences = Collections.unmodifiableSortedMap(new TreeMap<>(differences));
     }
 
-    static DryRun of(Rehearsal rehearsal, Encryption encryption) {
+    static DryRun of(Command command, Rehearsal rehearsal, Encryption encryption) {
         DryRunEvaluation dryRunEvaluation = rehearsal.evaluation();
         Optional<Outcome> outcome =
                 rehearsal.failure() == null && dryRunEvaluation.decision() instanceof Decision.Decided decided
@@ -54,13 +58,16 @@ public record DryRun(
                 outcome,
                 Optional.ofNullable(rehearsal.anyFailure()),
                 differences(dryRunEvaluation, encryption));
+        if (dryRun.isAccepted()) {
+            WARNINGS.attach(dryRun, Warnings.of(dryRunEvaluation.result(), command));
+        }
         return ABORTED.attach(dryRun, dryRunEvaluation.abortedRollouts());
     }
 
     /** Returns the same with the differences and the aborted rollouts of another. */
     DryRun withDifferencesOf(DryRun other) {
         return ABORTED.attach(
-                new DryRun(revision, outcome, failure, other.differences),
+                WARNINGS.attach(new DryRun(revision, outcome, failure, other.differences), warnings()),
                 isAccepted() ? other.abortedRollouts() : List.of());
     }
 
@@ -70,6 +77,11 @@ public record DryRun(
      */
     public List<String> abortedRollouts() {
         return ABORTED.of(this);
+    }
+
+    /** The {@linkplain Outcome#warnings warnings} that the write would get; empty if it would be refused. */
+    public List<String> warnings() {
+        return WARNINGS.of(this);
     }
 
     /** Whether the write would be carried out, or need not be. */

@@ -7,7 +7,9 @@ import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.WholeList;
 import dev.confab.internal.write.Encryption;
 import dev.confab.internal.write.Requester;
 import dev.confab.model.Condition;
@@ -83,9 +85,14 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
     }
 
     private Command.Assign command(int looks) {
-        return mode == ImportMode.REPLACE
-                ? Command.Assign.of(namespace, mode, values)
-                : merge(namespace, node.replica().state().namespace(namespace), values, looks);
+        if (mode == ImportMode.REPLACE) {
+            return Command.Assign.of(namespace, mode, values);
+        }
+        State state = node.replica().state();
+        Command.Assign merge = merge(namespace, state.namespace(namespace), values, looks);
+        return merge.conditions().isEmpty() && state.settings().version() >= Rules.LISTS
+                ? new Command.Assign(List.of(), List.of(WholeList.marked(merge.assignments().get(0))))
+                : merge;
     }
 
     static Command.Assign merge(String namespace, Namespace present, Map<String, String> values, int looks) {

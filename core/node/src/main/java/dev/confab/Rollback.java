@@ -6,6 +6,7 @@ import dev.confab.internal.history.RollbackNote;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.write.Encryption;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -81,6 +83,11 @@ public final class Rollback {
         all.addAll(before == null ? Set.of() : before);
         parts.put(namespace, all);
         return this;
+    }
+
+    /** Rolls back that list of the namespace as a whole. Throws as {@link #keys}, with which it can be combined. */
+    public Rollback list(String namespace, String name) {
+        return keys(namespace, ListKeys.whole(name));
     }
 
     /** Back to that revision; see {@link ConfigMap#at(long)} for what it throws. */
@@ -203,7 +210,8 @@ public final class Rollback {
         Set<String> keys = parts.getOrDefault(name, Set.of());
         SortedMap<String, String> some = new TreeMap<>(all);
         if (!keys.isEmpty()) {
-            some.keySet().retainAll(keys);
+            List<String> lists = keys.stream().map(ListKeys::listOfWhole).filter(Objects::nonNull).toList();
+            some.keySet().removeIf(key -> !keys.contains(key) && lists.stream().noneMatch(list -> ListKeys.isIn(list, key)));
         }
         return some;
     }

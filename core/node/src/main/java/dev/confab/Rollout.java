@@ -3,9 +3,11 @@ package dev.confab;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.rollout.Forecast;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.WholeList;
 import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.text.Log;
@@ -20,13 +22,15 @@ import dev.confab.rollout.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * A change that a few nodes or requests get first. Its values, the <i>candidates</i>, lie beside the stable ones. The leader widens the
  * audience step by step while all stay well and then promotes them; if a node is unwell, it aborts. Any other write of one of its keys
- * aborts it too. Not thread-safe; make a new one for each start.
+ * or lists aborts it too. Not thread-safe; make a new one for each start.
  */
 public final class Rollout {
 
@@ -54,6 +58,19 @@ public final class Rollout {
     /** Removes the key. */
     public Rollout remove(String namespace, String key) {
         operations.add(new Operation.Remove(SystemNamespaces.requireFree(namespace), key));
+        return this;
+    }
+
+    /** Replaces the whole list; see {@link ConfigList#put(List)}. */
+    public Rollout putList(String namespace, String name, List<?> items) {
+        new WholeList(SystemNamespaces.requireFree(namespace), name)
+                .replace(operations, ListKeys.flattened(name, items), null);
+        return this;
+    }
+
+    /** Removes all keys of the list. */
+    public Rollout removeList(String namespace, String name) {
+        new WholeList(SystemNamespaces.requireFree(namespace), name).replace(operations, Map.of(), null);
         return this;
     }
 
@@ -126,7 +143,8 @@ public final class Rollout {
                 .join();
         return new RolloutPreview(
                 dryRun.differences(),
-                plan,
+                Stream.concat(plan.stream(), dryRun.warnings().stream().map(warning -> "warning: " + warning))
+                        .toList(),
                 Writer.unsupported(command, node.replica().state().settings()).or(dryRun::failure));
     }
 
@@ -149,7 +167,10 @@ public final class Rollout {
         CompletableFuture<Forecast> forecast = forecast(context, command);
         CompletableFuture<String> started = context.write(
                         conditions.isEmpty() ? command : new Command.Checked(command, conditions, false))
-                .thenApply(Rollout::id);
+                .thenApply(outcome -> {
+                    outcome.warnings().forEach(warning -> log.warn("{}", warning));
+                    return id(outcome);
+                });
         started.thenAcceptBoth(
                 forecast,
                 (id, expected) -> expected.warnings()
@@ -162,7 +183,8 @@ public final class Rollout {
         Node node = context.node();
         State state = node.replica().state();
         Encryption encryption = context.encryption();
-        List<Operation> comparable = command.operations().stream()
+        Command.StartRollout completed = (Command.StartRollout) WholeList.completed(state, command);
+        List<Operation> comparable = completed.operations().stream()
                 .map(each -> each instanceof Operation.Put put
                                 && encryption.isStored(state, put.namespace(), put.key(), put.value())
                         ? new Operation.Put(

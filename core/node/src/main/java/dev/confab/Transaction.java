@@ -2,8 +2,10 @@ package dev.confab;
 
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.WholeList;
 import dev.confab.model.Condition;
 import dev.confab.model.Outcome;
 import dev.confab.model.Pending;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +70,32 @@ public final class Transaction {
         return this;
     }
 
+    /** Replaces the whole list; see {@link ConfigList#put(List)}. With {@link #effectiveAt} it needs the rules of 0.5.0. */
+    public Transaction putList(String namespace, String name, List<?> items) {
+        list(namespace, name).replace(operations, ListKeys.flattened(name, items), null);
+        return this;
+    }
+
+    /** Replaces the whole list for a time; see {@link ConfigList#put(List, Duration)}. */
+    public Transaction putList(String namespace, String name, List<?> items, Duration expiresAfter) {
+        Objects.requireNonNull(expiresAfter, "expiresAfter");
+        list(namespace, name).replace(operations, ListKeys.flattened(name, items), expiresAfter);
+        return this;
+    }
+
+    /** Removes all keys of the list. With {@link #effectiveAt} it needs the rules of 0.5.0. */
+    public Transaction removeList(String namespace, String name) {
+        list(namespace, name).replace(operations, Map.of(), null);
+        return this;
+    }
+
+    private static WholeList list(String namespace, String name) {
+        return new WholeList(SystemNamespaces.requireFree(namespace), name);
+    }
+
     /**
-     * Cancels what is pending: a scheduled change will not take effect, a temporary value becomes permanent. Where it has happened or
+     * Cancels what is pending: a scheduled change will not take effect, a temporary value becomes permanent, and with it the items of its list
+     * that were written together with it. Where it has happened or
      * was cancelled before, the outcome of the transaction is a {@code Conflict}.
      */
     public Transaction cancel(Pending pending) {

@@ -112,6 +112,7 @@ record WriteContext(
         boolean knowsCaller =
                 checksOwnGrants && credential == null && permissions.voters().isSet();
         return DryRun.of(
+                command,
                 knowsCaller
                         ? new Rehearsal(evaluation.sentBy(permissions.self(), command), rehearsal.failure())
                         : rehearsal,

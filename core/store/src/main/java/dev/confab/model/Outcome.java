@@ -1,10 +1,21 @@
 package dev.confab.model;
 
+import dev.confab.internal.state.OutcomeWarnings;
+import java.util.List;
+
 /** What became of a write. */
 public sealed interface Outcome {
 
     /** The revision at which it was decided. */
     long revision();
+
+    /**
+     * What its writer should know although the write was carried out, such as a list that it has left with a gap. Each is a sentence with
+     * the command that mends it, and has no values. Warnings are no part of the outcome's equality.
+     */
+    default List<String> warnings() {
+        return OutcomeWarnings.of(this);
+    }
 
     /**
      * It was committed as {@code revision}. Immutable.

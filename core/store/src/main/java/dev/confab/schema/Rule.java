@@ -1,6 +1,7 @@
 package dev.confab.schema;
 
 import dev.confab.internal.schema.RuleReader;
+import dev.confab.internal.state.ListKeys;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,14 @@ public sealed interface Rule permits KeyRule, CrossRule, JsonSchemaRule {
     /** Begins a rule for a key, or for all keys that fit a pattern. */
     static KeyRuleBuilder of(String target) {
         return new KeyRuleBuilder(target);
+    }
+
+    /**
+     * Returns a rule that refuses a write which leaves that list with a gap, now or at the end of a temporary value. Its target is {@code
+     * name[..]}, and its text is empty. {@code *} stands for any characters in the name.
+     */
+    static Rule wholeList(String name) {
+        return of(ListKeys.whole(name)).build();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.confab.internal.statuspage;
 
+import dev.confab.internal.text.ShellLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -50,7 +51,7 @@ final class Undo {
                                 : "This restores the whole namespace (" + String.join(", ", whole)
                                         + "), so it also undoes later changes of other keys.",
                         hasMoreNamespaces ? "More namespaces were changed: confab history lists them." : "",
-                        ShellCommand.needsDashes(words) ? "Add options before the two dashes, not at the end." : "")
+                        ShellLine.needsDashes(words) ? "Add options before the two dashes, not at the end." : "")
                 .filter(note -> !note.isEmpty())
                 .toList();
         return notes.isEmpty() ? null : String.join(" ", notes);

@@ -8,6 +8,7 @@ import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.DryRunEvaluation;
+import dev.confab.internal.state.OutcomeWarnings;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.Seal;
@@ -168,6 +169,7 @@ public final class CheckedWrites {
         private long deadlineNanos;
         private long confirmed = Long.MAX_VALUE;
         private int looks;
+        private boolean mayWarn;
 
         private Written(Requester by, Cause cause, Command command, Encryption encryption) {
             this.by = by;
@@ -192,6 +194,7 @@ public final class CheckedWrites {
             NodeChecks.Look look = checks.look(state, cause, command, encryption, looks);
             encryption.spend(nanoTime.getAsLong() - begunNanos);
             if (look.isPassed()) {
+                mayWarn = Warnings.mayApply(state, command);
                 send(NodeChecks.guarded(look.command(), conditions()))
                         .whenComplete((outcome, failure) -> answered(state, outcome, failure));
             } else if (state.revision() >= confirmed) {
@@ -224,10 +227,24 @@ public final class CheckedWrites {
         private void answered(State seen, @Nullable Outcome outcome, @Nullable Throwable failure) {
             if (outcome instanceof Outcome.Conflict conflict && isOfGuard(conflict)) {
                 later(() -> lookAgain(conflict.revision(), null));
+            } else if (outcome != null && mayWarn && !(outcome instanceof Outcome.Conflict)) {
+                later(() -> completeWithWarnings(outcome));
             } else if (outcome != null) {
                 told.complete(outcome);
             } else {
                 failed(seen, unwrapped(failure));
+            }
+        }
+
+        /** By the state after the commit, which also has the writes that raced with this one. */
+        private void completeWithWarnings(Outcome outcome) {
+            State state = replica.state();
+            try {
+                if (state.revision() >= outcome.revision()) {
+                    OutcomeWarnings.attach(outcome, Warnings.of(state, command));
+                }
+            } finally {
+                told.complete(outcome);
             }
         }
 
@@ -244,10 +261,9 @@ public final class CheckedWrites {
             }
         }
 
-        /** Whether a schedule has lost a condition that was added to it here. */
+        /** Whether the command has lost a condition that was added to it here. */
         private boolean isOfGuard(Outcome.Conflict conflict) {
-            return command instanceof Command.Schedule schedule
-                    && !schedule.conditions().contains(conflict.failed());
+            return !Edits.conditions(command).contains(conflict.failed());
         }
 
         /** Voters refuse a schedule for an old key before its conditions count. Refused plaintext is not sent again: it has leaked. */

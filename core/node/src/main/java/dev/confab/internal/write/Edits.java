@@ -5,6 +5,7 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
 import java.util.List;
 import java.util.SortedMap;
@@ -21,6 +22,28 @@ final class Edits {
     /** Gives the value that is to stand in the place of another. */
     interface Replacement {
         String of(String namespace, String key, String value);
+    }
+
+    /** Receives a key that a command names, with null for a removal. */
+    interface Visitor {
+        void visit(String namespace, String key, @Nullable String value);
+    }
+
+    static void forEach(Command command, Visitor visitor) {
+        operations(command).forEach(each -> visitor.visit(each.namespace(), each.key(), each.newValue()));
+        assignments(command)
+                .forEach(each -> each.values().forEach((key, value) -> visitor.visit(each.namespace(), key, value)));
+    }
+
+    /** Those that its caller gave it. */
+    static List<Condition> conditions(Command command) {
+        Command asked = Command.Checked.unwrapped(command);
+        if (asked instanceof Command.Update update) {
+            return update.conditions();
+        } else if (asked instanceof Command.Schedule schedule) {
+            return schedule.conditions();
+        }
+        return asked instanceof Command.Assign assign ? assign.conditions() : List.of();
     }
 
     /** The namespaces that the command writes, with repetitions. */

@@ -66,9 +66,14 @@ public final class Encryption {
         if (!isOfEarlierKey(state, namespace, key, past)) {
             return past;
         }
-        String plaintext = plaintext(namespace, key, past);
+        return requirePlaintext(namespace, key, past);
+    }
+
+    /** The plaintext of a text from a sealed prefix; throws a {@link SealedException} if this node cannot decrypt it. */
+    public String requirePlaintext(String namespace, String key, String text) {
+        String plaintext = plaintext(namespace, key, text);
         if (plaintext == null) {
-            throw keyring.failure(namespace, key, past);
+            throw keyring.failure(namespace, key, text);
         }
         return plaintext;
     }

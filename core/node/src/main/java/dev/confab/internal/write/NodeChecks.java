@@ -9,6 +9,7 @@ import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
+import dev.confab.internal.state.ListChecks;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.Rules;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What voters leave to the node that writes: regular expressions, JSON Schema, before {@link Rules#SPELLINGS} all rules for other
- * spellings of their keys, and under a sealed prefix all of a {@link SealedWrite}. Thread-safe; called by whoever writes.
+ * spellings of their keys, before {@link Rules#LISTS} lists, and under a sealed prefix all of a {@link SealedWrite}. Thread-safe; called by whoever writes.
  */
 public final class NodeChecks {
 
@@ -77,8 +78,14 @@ public final class NodeChecks {
     }
 
     /** Looks at the command in that state, and encrypts its values under sealed prefixes. */
-    Look look(State state, Cause cause, Command command, Encryption encryption, int attempt) {
+    Look look(State state, Cause cause, Command asked, Encryption encryption, int attempt) {
         int rules = state.settings().version();
+        Command command;
+        try {
+            command = rules < Rules.LISTS ? OlderListWrites.completed(state, asked) : asked;
+        } catch (RulesUpgradeRequiredException e) {
+            return Look.failed(e);
+        }
         if (rules < Rules.SEALING && Edits.touches(command, SystemNamespaces::isSealRecord)) {
             return Look.failed(new RulesUpgradeRequiredException(Rules.SEALING, rules));
         } else if (!SealedWrite.isConcerned(state, keyring, command)) {
@@ -107,7 +114,7 @@ public final class NodeChecks {
                 Command.Checked.unwrapped(command), both(looks, guards), Command.Checked.isForced(command));
     }
 
-    private static List<Condition> both(List<Condition> first, List<Condition> second) {
+    static List<Condition> both(List<Condition> first, List<Condition> second) {
         return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 
@@ -170,6 +177,7 @@ public final class NodeChecks {
         Violations found = new Violations();
         Schema schema = state.schemaOf(namespace);
         Namespace present = state.namespace(namespace);
+        ListChecks.checkPresent(state, namespace, found);
         if (state.seals().covers(namespace)) {
             SealedChecks sealed = new SealedChecks(
                     new SealedChecks.Subject(namespace, schema, present, new TreeMap<>()),
@@ -195,11 +203,13 @@ public final class NodeChecks {
 
     private static boolean isConcerned(State state, Command command) {
         boolean checksSpellings = Rules.checkedSpellings(state) == Spellings.EXACT;
+        boolean checksLists = state.settings().version() < Rules.LISTS;
         return Edits.touches(
                 command,
                 namespace -> SystemNamespaces.ruledBy(namespace) != null
                         || (state.schemaOf(namespace).isLeftToNode()
                                 && !state.seals().covers(namespace))
+                        || (checksLists && state.schemaOf(namespace).hasListRules())
                         || (checksSpellings && !state.schemaOf(namespace).isEmpty()));
     }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.confab.internal.seal.Envelope;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Limits;
+import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
@@ -66,7 +67,7 @@ public record ResealBatch(Command.Update command, int taken) {
         String stored = Objects.requireNonNull(state.namespace(namespace).value(key));
         if (Encryption.isTemporary(state, namespace, key)) {
             return Optional.of("a write would end its temporary value; reseal when that has expired");
-        } else if (state.namespace(SystemNamespaces.candidates(namespace)).value(key) != null) {
+        } else if (mayHaveCandidate(state, namespace, key)) {
             return Optional.of("a write would abort its rollout; reseal when that has ended");
         }
         String plaintext = encryption.plaintext(namespace, key, stored);
@@ -84,5 +85,11 @@ public record ResealBatch(Command.Update command, int taken) {
 
     private static long bytes(String key, String plaintext) {
         return key.getBytes(UTF_8).length + Envelope.sealedBytes(plaintext.getBytes(UTF_8).length);
+    }
+
+    /** The key itself, or another of its list. */
+    private static boolean mayHaveCandidate(State state, String namespace, String key) {
+        return state.namespace(SystemNamespaces.candidates(namespace)).related(Namespace.rootOf(key)).stream()
+                .anyMatch(other -> other.equals(key) || other.contains("[") || key.contains("["));
     }
 }

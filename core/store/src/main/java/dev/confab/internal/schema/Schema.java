@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules of a namespace, and which of them cover a key; {@link ValueChecks} applies them. A rule covers its keys in all {@linkplain
@@ -31,6 +32,9 @@ public final class Schema {
     /** How many characters all JSON Schemas of a namespace may have together: all are read again when one rule changes. */
     public static final int JSON_CHARS_MAX = 1_048_576;
 
+    /** After the name of a list, this stands for all its keys. */
+    public static final String WHOLE_LIST = "[..]";
+
     /** No rules. */
     public static final Schema NONE = new Schema(List.of());
 
@@ -43,6 +47,7 @@ public final class Schema {
     private final Map<String, List<CrossRule>> crossByFolded = new HashMap<>();
     private final Map<String, JsonSchemaRule> jsonSchemas = new HashMap<>();
     private final boolean isLeftToNode;
+    private final boolean hasListRules;
 
     private Schema(Collection<Rule> rules) {
         this.rules = List.copyOf(rules);
@@ -65,6 +70,7 @@ public final class Schema {
             }
         }
         this.isLeftToNode = rules.stream().anyMatch(Schema::isLeftToNode);
+        this.hasListRules = rules.stream().anyMatch(Schema::isListRule);
     }
 
     private static <R> List<R> listOf(Map<String, List<R>> index, String key) {
@@ -124,6 +130,25 @@ public final class Schema {
     /** Whether a rule says what is not checked here, but by the node that writes. */
     public boolean isLeftToNode() {
         return isLeftToNode;
+    }
+
+    /** Whether a rule wants a list {@linkplain Rule#wholeList whole}. */
+    public boolean hasListRules() {
+        return hasListRules;
+    }
+
+    /** The rule that wants that list whole; null if there is none. */
+    public @Nullable KeyRule listRuleFor(String list) {
+        return hasListRules
+                ? rulesFor(list + WHOLE_LIST, Spellings.ALL).stream()
+                        .filter(Schema::isListRule)
+                        .findFirst()
+                        .orElse(null)
+                : null;
+    }
+
+    private static boolean isListRule(Rule rule) {
+        return rule instanceof KeyRule && rule.target().endsWith(WHOLE_LIST);
     }
 
     /** Returns the rules for values of that key of which something is left to the node. */

@@ -1,6 +1,10 @@
 package dev.confab.internal.settings;
 
 import dev.confab.internal.seal.WithheldException;
+import dev.confab.internal.state.Namespace;
+import dev.confab.model.VersionedValue;
+import java.util.Collection;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,8 +12,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key whose value it is, or the prefix of several
  * @param reason what was expected
+ * @param rivals the keys that cannot be there together with it
  */
-record BindingError(String key, String reason) {
+record BindingError(String key, String reason, Collection<String> rivals) {
+
+    BindingError(String key, String reason) {
+        this(key, reason, List.of());
+    }
+
+    /** Returns the same fault of whichever of its key and its rivals was written last. */
+    BindingError ofLatest(Namespace values) {
+        String latest = key;
+        for (String rival : rivals) {
+            latest = revision(values, rival) > revision(values, latest) ? rival : latest;
+        }
+        return new BindingError(latest, reason);
+    }
+
+    private static long revision(Namespace values, String key) {
+        return values.get(key).map(VersionedValue::revision).orElse(0L);
+    }
 
     @Override
     public String toString() {

@@ -239,10 +239,7 @@ interface ComponentReader {
                 Object empty,
                 ComponentTexts texts) {
             if (!below.isEmpty()) {
-                texts.fault(
-                        key,
-                        "expected one of " + key + " and "
-                                + below.values().iterator().next() + ", both are set");
+                texts.faultOfBoth(key, key + " and " + below.values().iterator().next(), texts.below(key));
                 return null;
             }
             if (inline != null) {

@@ -91,7 +91,7 @@ final class ComponentTexts {
     private @Nullable String find(String key) {
         List<String> found = spellings(key);
         if (found.size() > 1) {
-            fault(found.get(1), "expected one of " + found.get(0) + " and " + found.get(1) + ", both are set");
+            faultOfBoth(found.get(1), found.get(0) + " and " + found.get(1), found);
             return null;
         }
         return found.isEmpty() ? null : found.get(0);
@@ -151,7 +151,7 @@ final class ComponentTexts {
                 String child = found.substring(0, found.charAt(at) == '[' ? end + 1 : end);
                 String other = children.putIfAbsent(found.substring(at + 1, end), child);
                 if (other != null && !other.equals(child)) {
-                    fault(child, "expected one of " + other + " and " + child + ", both are set");
+                    faultOfBoth(child, other + " and " + child, List.of(other));
                 }
                 if (children.size() > ListText.ELEMENTS_MAX) {
                     fault(key, "expected at most " + ListText.ELEMENTS_MAX + " elements");
@@ -196,10 +196,19 @@ final class ComponentTexts {
     }
 
     void fault(String key, String reason) {
-        spoilt.add(key);
+        fault(new BindingError(key, reason));
+    }
+
+    /** The key cannot be there together with its rivals. A rejection blames the one that came last. */
+    void faultOfBoth(String key, String both, Collection<String> rivals) {
+        fault(new BindingError(key, "expected one of " + both + ", both are set", List.copyOf(rivals)));
+    }
+
+    private void fault(BindingError fault) {
+        spoilt.add(fault.key());
         faultCount++;
         if (faults.size() < FAULTS_MAX) {
-            faults.add(new BindingError(key, reason));
+            faults.add(fault);
         } else {
             more++;
         }

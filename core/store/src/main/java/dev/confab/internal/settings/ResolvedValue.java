@@ -134,6 +134,7 @@ record ResolvedValue<T>(
         return attempt instanceof Resolution.Failed<?> failed
                 ? failed.faults().stream()
                         .filter(fault -> !fault.reason().equals(BindingError.NOTHING))
+                        .map(fault -> fault.ofLatest(values.values()))
                         .map(fault -> new Refused(fault, values.values().lookup(fault.key())))
                         .toList()
                 : List.of();

@@ -73,16 +73,20 @@ public final class SettingUsage {
     /**
      * The first value of that revision that a setting rejects.
      *
-     * @param changes those of the revision, for what has no revision of its own: a removal, or a record that is rejected as a whole
+     * @param changes those of the revision, for what has no revision of its own: a removal, a list with a gap, or a record that is
+     *     rejected as a whole
      */
     public Optional<Rejection> rejected(long revision, List<Change> changes) {
         Set<Binding<?>> concerned = new HashSet<>();
         changes.stream()
                 .collect(Collectors.groupingBy(Change::namespace, Collectors.mapping(Change::key, Collectors.toList())))
                 .forEach((namespace, keys) -> concerned(namespace, keys).forEach(concerned::add));
+        Set<String> roots =
+                changes.stream().map(change -> Namespace.rootOf(change.key())).collect(Collectors.toSet());
         return rejections.first((updater, rejection) -> rejection.revision() == revision
                 || concerned.contains(updater.binding())
-                        && updater.binding().view().present().value(rejection.key()) == null);
+                        && (updater.binding().view().present().value(rejection.key()) == null
+                                || (rejection.key().contains("[") && roots.contains(Namespace.rootOf(rejection.key())))));
     }
 
     private Stream<Binding<?>> concerned(String namespace, Collection<String> keys) {

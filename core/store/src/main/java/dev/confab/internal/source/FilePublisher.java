@@ -313,6 +313,7 @@ public final class FilePublisher {
                 outcome.revision(),
                 options.name(),
                 publication.files().size());
+        outcome.warnings().forEach(warning -> log.warn("[{}] source {}: {}", target.node(), options.name(), warning));
         boolean isStillWanted = publication.files().equals(fileDebouncer.settled());
         concluded = publication.id();
         followed = Set.copyOf(publication.files().keySet());

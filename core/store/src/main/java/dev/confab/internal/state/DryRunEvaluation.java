@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param decision what would be answered if the command were the next one after that state
  * @param changes what it would change, or change if values had not to keep rules; empty where conditions or limits forbid it
  * @param after where these changes would lead; null where there are none
+ * @param result the state after its commit, with the aborts; {@code before} if it has none
  * @param abortedRollouts the ids of the open rollouts that its commit would abort, sorted
  */
 public record DryRunEvaluation(
@@ -23,6 +24,7 @@ public record DryRunEvaluation(
         Decision decision,
         List<Change> changes,
         @Nullable State after,
+        State result,
         List<String> abortedRollouts) {
 
     private static final RequestId NOBODY = new RequestId(0, 0);
@@ -47,7 +49,7 @@ public record DryRunEvaluation(
                 .filter(id -> stillOpen.value(id) == null)
                 .toList();
         return new DryRunEvaluation(
-                state, decision, attempt == null ? List.of() : attempt.changes(), evaluation.attempted(), aborted);
+                state, decision, attempt == null ? List.of() : attempt.changes(), evaluation.attempted(), evaluation.after(), aborted);
     }
 
     /** Returns the same with the denial as its decision, if the voters would deny that caller the command. */
@@ -56,15 +58,18 @@ public record DryRunEvaluation(
         return refusal == null ? this : with(refusal);
     }
 
-    /** Adds what the changes of that command break and voters do not see: other spellings, before {@link Rules#SPELLINGS}. */
+    /** Adds what the changes of that command break and voters do not see: other spellings before {@link Rules#SPELLINGS}, and lists before {@link Rules#LISTS}. */
     public void addUnseenViolations(Command command, Violations into) {
         if (after != null && Rules.checkedSpellings(before) == Spellings.EXACT) {
             SchemaChecks.checkOtherSpellings(before, after, changes, command, into);
+        }
+        if (after != null && before.settings().version() < Rules.LISTS) {
+            SchemaChecks.checkLists(before, after, changes, command, into);
         }
     }
 
     /** Returns the same with a refusal as its decision. */
     public DryRunEvaluation with(Decision other) {
-        return new DryRunEvaluation(before, other, changes, after, List.of());
+        return new DryRunEvaluation(before, other, changes, after, before, List.of());
     }
 }

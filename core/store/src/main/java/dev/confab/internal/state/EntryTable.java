@@ -116,6 +116,10 @@ public final class EntryTable {
         return size == 0 ? RelatedKeys.NONE : known.relatives(this);
     }
 
+    boolean hasBrackets() {
+        return size > 0 && known.hasBrackets(this);
+    }
+
     RelatedKeys foldedKeys() {
         return size == 0 ? RelatedKeys.NONE : known.folded(this);
     }

@@ -18,6 +18,7 @@ import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
 import dev.confab.model.Outcome;
 import dev.confab.model.Pending;
+import dev.confab.model.RequestId;
 import dev.confab.schema.Violation;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,6 +56,15 @@ final class Evaluation {
         this.cause = cause;
         this.after = before;
         var unused = before.census(); // so that the next state inherits it
+    }
+
+    /** Returns the next tick at that time, decided. */
+    static Evaluation ofTick(State state, Instant time) {
+        Cause cause = new Cause("tick", "tick", "");
+        Request tick = new Request(new RequestId(0, 0), state.head().epoch(), state.revision(), cause, new Command.Tick());
+        Evaluation evaluation = new Evaluation(state, tick, cause, time);
+        var unused = evaluation.applied();
+        return evaluation;
     }
 
     /** Lets an administrator of the cluster change permissions whatever is full. */
@@ -97,7 +107,8 @@ final class Evaluation {
         if (refused != null) {
             return Applied.of(refused);
         }
-        Command command = Command.Checked.unwrapped(request.command());
+        Command asked = Command.Checked.unwrapped(request.command());
+        Command command = knowsLists() ? WholeList.completed(before, asked) : asked;
         Applied applied = decided(command);
         if (applied.isCarriedOut() && Rollouts.isAnyOpen(after)) {
             applied = withAborts(applied, command);
@@ -105,6 +116,10 @@ final class Evaluation {
         boolean mayAdopt = command instanceof Command.Assign || command instanceof Command.ControlRollout;
         List<Change> notes = mayAdopt ? RolloutNotes.ofAdopted(before, applied.changes()) : List.of();
         return withinQuotas(notes.isEmpty() ? applied : extended(applied, notes), command);
+    }
+
+    private boolean knowsLists() {
+        return before.settings().version() >= Rules.LISTS;
     }
 
     /** What always passes is counted all the same. */
@@ -216,7 +231,7 @@ final class Evaluation {
 
     /** Aborts the rollouts that conflict with a write in the same commit, which it makes if the write itself changes nothing. */
     private Applied withAborts(Applied write, Command command) {
-        RolloutConflicts conflicts = new RolloutConflicts(after, cause.author());
+        RolloutConflicts conflicts = new RolloutConflicts(before, after, cause.author());
         if (command instanceof Command.Assign assign) {
             conflicts.onAssigned(assign.assignments());
         }
@@ -261,7 +276,8 @@ final class Evaluation {
         if (refused != null) {
             return Applied.of(refused);
         }
-        Collection<Operation> operations = lastOf(Grants.of(before).withExactReadsRevoked(update.operations()));
+        List<Operation> asked = Grants.of(before).withExactReadsRevoked(update.operations());
+        Collection<Operation> operations = lastOf(knowsLists() ? Expiries.cancelledTogether(before, asked) : asked);
         carriedOut = operations;
         List<Change> changes = changesOf(operations);
         List<Change> entries = Expiries.begun(before, operations, cause, time);
@@ -333,6 +349,10 @@ final class Evaluation {
         }
         List<Change> changes = new ArrayList<>();
         assign.assignments().forEach(assignment -> addChanges(assignment, changes));
+        if (knowsLists()) {
+            boolean isOfFiles = assign.assignments().stream().noneMatch(each -> SystemNamespaces.isNote(each.namespace()));
+            assign.assignments().forEach(each -> changes.addAll(Expiries.endedRemovals(before, each, isOfFiles)));
+        }
         boolean isNothing = changes.stream().allMatch(change -> SystemNamespaces.isNote(change.namespace()));
         return isNothing ? Applied.of(new Outcome.Unchanged(before.revision())) : bounded(changes, List.of());
     }
@@ -406,7 +426,8 @@ final class Evaluation {
     /** What cannot be carried out any more is dropped, and says why: it would be tried again for ever. */
     private Applied carryOut(Pending.Scheduled scheduled, ScheduleIndex.Line line) {
         Change done = Expiries.done(before, line);
-        List<Operation> operations = PendingText.operations(line.value().value());
+        List<Operation> stored = PendingText.operations(line.value().value());
+        List<Operation> operations = knowsLists() ? WholeList.completed(before, stored) : stored;
         Applied applied = asScheduled(scheduled, operations, done);
         if (applied.commit() != null) {
             carriedOut = operations;
@@ -428,6 +449,9 @@ final class Evaluation {
         entries.add(done);
         cause = SystemCause.cause(scheduled, SystemCause.SCHEDULED, request.cause());
         Applied applied = bounded(changesOf(operations), entries);
+        if (knowsLists() && applied.isCarriedOut()) {
+            applied = unless(ListChecks.refuseOutdated(before, after, scheduled, operations), applied);
+        }
         QuotaCheck check = quotaCheck(applied);
         return check == null || QuotaCheck.onlyRemoves(applied.commit())
                 ? applied

@@ -1,15 +1,22 @@
 package dev.confab.internal.state;
 
+import dev.confab.internal.gossip.transport.tls.Expiry;
 import dev.confab.internal.gossip.wire.MalformedException;
+import dev.confab.model.Condition;
+import dev.confab.model.ImportMode;
 import dev.confab.model.Pending;
 import dev.confab.model.VersionedValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Temporary values: what is written down when they begin, and what happens at their end. Pure. */
@@ -28,7 +35,108 @@ final class Expiries {
                 entries.add(before.change(SystemNamespaces.expiry(operation.namespace()), operation.key(), text));
             }
         }
+        if (before.settings().version() >= Rules.LISTS) {
+            addRemovals(before, operations, cause, time, entries);
+        }
         return entries;
+    }
+
+    /** The items that a temporary list lacks are removed for its time. Any other removal of such an item is for good. */
+    private static void addRemovals(
+            State before, Collection<Operation> operations, Cause cause, Instant time, List<Change> entries) {
+        Map<WholeList, Duration> temporary = entries.isEmpty() ? Map.of() : temporaryLists(operations);
+        for (Operation operation : operations) {
+            if (operation instanceof Operation.Remove) {
+                String place = SystemNamespaces.expiry(operation.namespace());
+                Duration expiresAfter = temporary.entrySet().stream()
+                        .filter(list -> list.getKey().has(operation))
+                        .map(Map.Entry::getValue)
+                        .findFirst()
+                        .orElse(null);
+                String beneath = expiresAfter == null ? null : beneath(before, operation);
+                if (expiresAfter != null && beneath != null) {
+                    String text = PendingText.expiry(time.plus(expiresAfter), cause, Condition.ABSENT, beneath);
+                    entries.add(before.change(place, operation.key(), text));
+                } else if (isRemovedForATime(before, operation.namespace(), operation.key())) {
+                    entries.add(before.change(place, operation.key(), null));
+                }
+            }
+        }
+    }
+
+    private static Map<WholeList, Duration> temporaryLists(Collection<Operation> operations) {
+        Map<WholeList, Duration> temporary = new LinkedHashMap<>();
+        for (WholeList list : WholeList.in(operations)) {
+            for (Operation operation : operations) {
+                if (operation instanceof Operation.Put put && put.expiresAfter() != null && list.has(put)) {
+                    temporary.putIfAbsent(list, put.expiresAfter());
+                }
+            }
+        }
+        return temporary;
+    }
+
+    private static boolean isRemovedForATime(State state, String namespace, String key) {
+        return state.namespace(SystemNamespaces.expiry(namespace)).value(key) != null
+                && state.namespace(namespace).value(key) == null;
+    }
+
+    /**
+     * The changes that keep those items away for good which are removed for a time, and which the assignment does not want.
+     *
+     * @param isOfFile whether a list is whole if the assignment has its first item or its text, as with a merge of any release
+     */
+    static List<Change> endedRemovals(State before, Assignment assignment, boolean isOfFile) {
+        String place = SystemNamespaces.expiry(assignment.namespace());
+        List<String> away = before.namespace(place).keys().stream()
+                .filter(key -> isRemovedForATime(before, assignment.namespace(), key))
+                .filter(key -> assignment.values().get(key) == null)
+                .toList();
+        Set<String> whole = isOfFile && !away.isEmpty() ? listsBegun(assignment) : Set.of();
+        return away.stream()
+                .filter(key -> assignment.mode() == ImportMode.REPLACE
+                        || assignment.values().containsKey(key)
+                        || ListKeys.isInAny(whole, key))
+                .map(key -> before.change(place, key, null))
+                .toList();
+    }
+
+    private static Set<String> listsBegun(Assignment assignment) {
+        Set<String> names = new HashSet<>();
+        assignment.values().forEach((key, value) -> {
+            int first = key.indexOf("[0]");
+            if (value != null) {
+                names.add(KeyGroups.uniform(first > 0 ? key.substring(0, first) : key));
+            }
+        });
+        return names;
+    }
+
+    /** Returns the operations, and for each item whose expiry they cancel the others of its list that end with it. */
+    static List<Operation> cancelledTogether(State before, List<Operation> operations) {
+        if (operations.stream().noneMatch(each -> SystemNamespaces.isExpiry(each.namespace()))) {
+            return operations;
+        }
+        Set<Operation> siblings = new LinkedHashSet<>();
+        for (Operation operation : operations) {
+            Namespace entries = before.namespace(operation.namespace());
+            VersionedValue cancelled = entries.lookup(operation.key());
+            if (SystemNamespaces.isExpiry(operation.namespace()) && cancelled != null && !siblings.contains(operation)) {
+                String root = Namespace.rootOf(operation.key());
+                Namespace values = before.namespace(SystemNamespaces.subject(operation.namespace()));
+                KeyGroups groups = KeyGroups.of(List.of(entries.related(root), values.related(root)));
+                String group = groups.of(operation.key());
+                entries.related(root).stream()
+                        .filter(key -> groups.isList(group) && groups.of(key).equals(group))
+                        .filter(key -> endTogether(entries.get(key).orElseThrow(), cancelled))
+                        .forEach(key -> siblings.add(new Operation.Remove(operation.namespace(), key)));
+            }
+        }
+        return Stream.concat(siblings.stream(), operations.stream()).toList();
+    }
+
+    private static boolean endTogether(VersionedValue one, VersionedValue other) {
+        return one.revision() == other.revision() && ScheduleIndex.dueOf(one) == ScheduleIndex.dueOf(other);
     }
 
     /** What is to come back after that operation: a second temporary value lies over what was beneath the first. */

@@ -26,6 +26,7 @@ final class KeyLookupCache {
     private final Map<String, NavigableMap<String, List<String>>> byTop = new ConcurrentHashMap<>();
     private volatile @Nullable RelatedKeys relatedKeys;
     private volatile @Nullable RelatedKeys foldedKeys;
+    private volatile @Nullable Boolean hasBrackets;
     private final AtomicInteger scans = new AtomicInteger();
     private volatile @Nullable List<String> sorted;
 
@@ -53,6 +54,17 @@ final class KeyLookupCache {
         RelatedKeys known = relatedKeys;
         if (known == null) {
             relatedKeys = known = RelatedKeys.of(table, RelatedKeys::root);
+        }
+        return known;
+    }
+
+    /** Whether a key has a bracket, or had one. The first call costs time in proportion to all keys. */
+    boolean hasBrackets(EntryTable table) {
+        Boolean known = hasBrackets;
+        if (known == null) {
+            boolean[] found = new boolean[1];
+            table.forEachKey(key -> found[0] |= key.indexOf('[') >= 0);
+            hasBrackets = known = found[0];
         }
         return known;
     }
@@ -85,6 +97,10 @@ final class KeyLookupCache {
         after.relatedKeys = known == null ? null : known.after(cameOrWent);
         RelatedKeys folded = foldedKeys;
         after.foldedKeys = folded == null ? null : folded.after(cameOrWent);
+        Boolean had = hasBrackets;
+        if (had != null) {
+            after.hasBrackets = had || cameOrWent.stream().anyMatch(key -> key.indexOf('[') >= 0);
+        }
         if (!byTop.isEmpty()) {
             after.byTop.putAll(byTop);
             after.byTop.remove("");

@@ -159,6 +159,11 @@ public final class Namespace {
                 : Stream.concat(Stream.of(root), others.stream()).toList();
     }
 
+    /** Whether a key may have an index in brackets. Unlike {@link #related}, this keeps nothing in memory for each key. */
+    public boolean hasIndexes() {
+        return values.hasBrackets();
+    }
+
     /** The root of a key, for {@link #related}. */
     public static String rootOf(String key) {
         return RelatedKeys.root(key);

@@ -1,5 +1,7 @@
 package dev.confab.internal.state;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,23 +70,38 @@ final class RelatedKeys {
         for (String key : cameOrWent) {
             String root = rootOf.apply(key);
             if (!root.equals(key)) {
-                Set<String> keys = changed.computeIfAbsent(root, absent -> new TreeSet<>(of(root)));
-                if (!keys.remove(key)) {
-                    keys.add(key);
-                }
+                changed.computeIfAbsent(root, absent -> new TreeSet<>()).add(key);
             }
         }
         if (changed.isEmpty()) {
             return this;
         }
         PersistentMap.Edit<List<String>> next = byRoot.edit();
-        changed.forEach((root, keys) -> {
+        changed.forEach((root, toggled) -> {
+            List<String> keys = toggled(of(root), toggled);
             if (keys.isEmpty()) {
                 next.remove(root);
             } else {
-                next.put(root, List.copyOf(keys));
+                next.put(root, keys);
             }
         });
         return new RelatedKeys(rootOf, next.build());
+    }
+
+    /** Copies whole runs of the sorted keys, so that one more key in a long list costs little. */
+    private static List<String> toggled(List<String> sorted, Set<String> cameOrWent) {
+        List<String> keys = new ArrayList<>(sorted.size() + cameOrWent.size());
+        int from = 0;
+        for (String key : cameOrWent) {
+            int found = Collections.binarySearch(sorted, key);
+            int at = found < 0 ? -found - 1 : found;
+            keys.addAll(sorted.subList(from, at));
+            if (found < 0) {
+                keys.add(key);
+            }
+            from = found < 0 ? at : at + 1;
+        }
+        keys.addAll(sorted.subList(from, sorted.size()));
+        return List.copyOf(keys);
     }
 }

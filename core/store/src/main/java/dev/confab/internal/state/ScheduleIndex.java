@@ -127,7 +127,7 @@ public final class ScheduleIndex {
     }
 
     /** What cannot be read is due at once, so that it is dropped. */
-    private static long dueOf(VersionedValue value) {
+    static long dueOf(VersionedValue value) {
         try {
             return PendingText.due(value.value());
         } catch (MalformedException e) {

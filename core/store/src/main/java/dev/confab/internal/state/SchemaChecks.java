@@ -67,6 +67,12 @@ final class SchemaChecks {
         checks.changed.forEach(checks::checkValues);
     }
 
+    /** Adds the lists that the changes break against the schema. */
+    static void checkLists(State before, State after, List<Change> changes, Command command, Violations into) {
+        SchemaChecks checks = new SchemaChecks(before, after, changes, command, Spellings.ALL, into);
+        checks.changed.forEach(checks::checkLists);
+    }
+
     /** Whether it has rules, or holds them. */
     private boolean isConcerned(String namespace) {
         return SystemNamespaces.ruledBy(namespace) != null
@@ -127,6 +133,18 @@ final class SchemaChecks {
             checkSize(namespace);
         }
         checkValues(namespace, keys);
+        if (before.settings().version() >= Rules.LISTS) {
+            checkLists(namespace, keys);
+        }
+    }
+
+    private void checkLists(String namespace, SortedSet<String> keys) {
+        String ruled = SystemNamespaces.ruledBy(namespace);
+        if (ruled == null) {
+            ListChecks.checkChanged(after, namespace, keys, found);
+        } else if (!isForced && rules(namespace, keys).hasListRules()) {
+            ListChecks.checkPresent(after, ruled, found);
+        }
     }
 
     private void checkValues(String namespace, SortedSet<String> keys) {

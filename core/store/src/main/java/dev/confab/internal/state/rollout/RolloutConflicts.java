@@ -5,6 +5,7 @@ import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.schema.ValueChecks;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Change;
+import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.NameRules;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.Rules;
@@ -23,31 +24,63 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the rollouts that another write aborts in its own commit: it names a key that has a candidate, or leaves candidates that break
+ * Finds the rollouts that another write aborts in its own commit: it names a key or a list that has a candidate, or leaves candidates that break
  * the schema. No write is ever refused because of a rollout. Pure; used once.
  */
 public final class RolloutConflicts {
 
+    private final State before;
     private final State after;
     private final String author;
     private final SortedMap<String, String> reasonsByNamespace = new TreeMap<>();
 
+    /** By namespace and root, a test of whether a key is in a list that has a candidate. */
+    private final Map<List<String>, Predicate<String>> listsByRoot = new HashMap<>();
+
     /** Looks at the state to which a write of that author has led. */
-    public RolloutConflicts(State after, String author) {
+    public RolloutConflicts(State before, State after, String author) {
+        this.before = before;
         this.after = after;
         this.author = author;
     }
 
     /** The write names that key, whether it changes it or not. */
     public void onNamed(String namespace, String key) {
-        if (candidates(namespace).value(key) != null) {
+        if (hasCandidate(namespace, key)) {
             reasonsByNamespace.putIfAbsent(
                     namespace, author + " wrote " + namespace + " " + NameRules.abbreviated(key));
         }
+    }
+
+    private boolean hasCandidate(String namespace, String key) {
+        Namespace candidates = candidates(namespace);
+        return candidates.value(key) != null
+                || (candidates.size() > 0
+                        && before.settings().version() >= Rules.LISTS
+                        && listsByRoot
+                                .computeIfAbsent(
+                                        List.of(namespace, Namespace.rootOf(key)), at -> inLists(namespace, at.get(1)))
+                                .test(key));
+    }
+
+    private Predicate<String> inLists(String namespace, String root) {
+        List<String> candidates = candidates(namespace).related(root);
+        if (candidates.isEmpty()) {
+            return key -> false;
+        }
+        KeyGroups groups = KeyGroups.of(List.of(
+                candidates,
+                before.namespace(namespace).related(root),
+                after.namespace(namespace).related(root)));
+        Set<String> lists =
+                candidates.stream().map(groups::of).filter(groups::isList).collect(Collectors.toSet());
+        return key -> lists.contains(groups.of(key));
     }
 
     /** A rollback names all that it covers. An import names only what it changes, or each restart of a file source would abort. */
@@ -57,9 +90,9 @@ public final class RolloutConflicts {
         }
         for (Assignment assignment : assignments) {
             String namespace = assignment.namespace();
-            if (candidates(namespace).keys().stream()
-                    .anyMatch(key -> assignment.mode() == ImportMode.REPLACE
-                            || assignment.values().containsKey(key))) {
+            if (assignment.mode() == ImportMode.REPLACE
+                    ? candidates(namespace).size() > 0
+                    : assignment.values().keySet().stream().anyMatch(key -> hasCandidate(namespace, key))) {
                 reasonsByNamespace.putIfAbsent(namespace, author + " rolled " + namespace + " back");
             }
         }

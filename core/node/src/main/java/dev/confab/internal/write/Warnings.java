@@ -1,0 +1,127 @@
+package dev.confab.internal.write;
+
+import dev.confab.internal.state.BrokenList;
+import dev.confab.internal.state.BrokenLists;
+import dev.confab.internal.state.Command;
+import dev.confab.internal.state.ListKeys;
+import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.Tombstone;
+import dev.confab.internal.text.ShellLine;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the writer of a command should know, although it is carried out. Pure. */
+public final class Warnings {
+
+    /** How many one write gets; a last one says how many more there are. */
+    static final int WARNINGS_MAX = 10;
+
+    private static final int LAST_KEYS = 8;
+
+    private Warnings() {}
+
+    /** False for nearly all writes of single keys, at the cost of a lookup. */
+    static boolean mayApply(State state, Command command) {
+        for (Operation operation : Edits.operations(command)) {
+            if (mayBeInList(state.namespace(operation.namespace()), operation.key())) {
+                return true;
+            }
+        }
+        return !Edits.assignments(command).isEmpty();
+    }
+
+    /** Brackets sort after dots, so the last keys of a root tell, however many it has. */
+    private static boolean mayBeInList(Namespace namespace, String key) {
+        if (key.contains("[")) {
+            return true;
+        }
+        List<String> related = namespace.hasIndexes() ? namespace.related(Namespace.rootOf(key)) : List.of();
+        return related.subList(Math.max(0, related.size() - LAST_KEYS), related.size()).stream()
+                .anyMatch(one -> one.contains("["));
+    }
+
+    /** Returns a sentence for each, by a state that has the command's commit. */
+    public static List<String> of(State after, Command command) {
+        List<String> warnings = new ArrayList<>();
+        namedKeys(after, command).forEach((namespace, keys) -> warnings.addAll(ofLists(after, command, namespace, keys)));
+        if (warnings.size() <= WARNINGS_MAX) {
+            return List.copyOf(warnings);
+        }
+        String more = "and " + (warnings.size() - WARNINGS_MAX) + " more; confab status names all broken lists";
+        return Stream.concat(warnings.stream().limit(WARNINGS_MAX), Stream.of(more))
+                .toList();
+    }
+
+    /** By namespace, the keys that may belong to lists, and their values. The cancellation of an expiry names its key. */
+    private static SortedMap<String, Map<String, @Nullable String>> namedKeys(State after, Command command) {
+        SortedMap<String, Map<String, @Nullable String>> named = new TreeMap<>();
+        boolean isRollback = Edits.isRollback(command);
+        Edits.forEach(command, (place, key, value) -> {
+            String namespace = SystemNamespaces.isPending(place) ? SystemNamespaces.subject(place) : place;
+            boolean mayNameList = isRollback && value == null;
+            if (!SystemNamespaces.isReserved(namespace) && (mayNameList || mayBeInList(after.namespace(namespace), key))) {
+                named.computeIfAbsent(namespace, any -> new HashMap<>()).put(key, value);
+            }
+        });
+        return named;
+    }
+
+    private static List<String> ofLists(
+            State after, Command command, String namespace, Map<String, @Nullable String> named) {
+        BrokenLists lists = new BrokenLists(after, namespace, named.keySet());
+        Map<String, BrokenList> broken = new LinkedHashMap<>();
+        boolean isOfItems = Edits.assignments(command).isEmpty()
+                && !named.containsValue(null) // a whole list has a removal
+                && !(Command.Checked.unwrapped(command) instanceof Command.StartRollout start && start.isFromPlan());
+        if (isOfItems) {
+            lists.hidingMore(named.keySet()).forEach(list -> broken.put(list.name(), list));
+        }
+        lists.all().forEach(list -> broken.put(list.name(), list));
+        return Stream.concat(
+                        broken.values().stream().map(BrokenList::toString),
+                        missedLists(after.namespace(namespace), named, Edits.isRollback(command)).map(list -> "nothing was done to the list " + list
+                                + " in " + namespace + ", whose items are keys of their own; "
+                                + wholeCommand(command, namespace, list)))
+                .toList();
+    }
+
+    /** The lists whose names the command removes as if they were keys, and which it otherwise leaves alone. */
+    private static Stream<String> missedLists(Namespace after, Map<String, @Nullable String> named, boolean isRollback) {
+        Map<String, List<String>> byRoot = named.keySet().stream()
+                .collect(Collectors.groupingBy(
+                        key -> Namespace.rootOf(Objects.requireNonNullElse(ListKeys.listOfWhole(key), key))));
+        return byRoot.values().stream()
+                .filter(keys -> keys.size() == 1)
+                .map(keys -> keys.get(0))
+                .filter(key -> named.get(key) == null && after.value(key) == null && !isJustRemoved(after, key))
+                .filter(key -> ListKeys.hasItems(after, key) || (isRollback && hadItems(after, key)))
+                .sorted();
+    }
+
+    private static boolean hadItems(Namespace namespace, String list) {
+        return namespace.tombstones().sortedKeys().stream().anyMatch(key -> key.startsWith(list + "["));
+    }
+
+    private static boolean isJustRemoved(Namespace namespace, String key) {
+        Tombstone removed = namespace.tombstones().get(key);
+        return removed != null && removed.revision() == namespace.revision();
+    }
+
+    private static String wholeCommand(Command command, String namespace, String list) {
+        return Edits.isRollback(command)
+                ? "to roll it back: " + ShellLine.of("confab rollback", namespace) + ShellLine.of(" --list", list) + " --to MOMENT"
+                : "to remove it: " + ShellLine.of("confab list remove", namespace, list);
+    }
+}

@@ -1,0 +1,216 @@
+package dev.confab.internal.state;
+
+import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.model.Pending;
+import dev.confab.model.VersionedValue;
+import dev.confab.schema.KeyRule;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out which lists of one namespace are broken after a change, inner ones too: now, or when something pending falls due. Every
+ * warning and decision about broken lists comes from here, so what {@link #now} and {@link #whenDue} find changes only with the cluster's
+ * rules. Pure.
+ */
+public final class BrokenLists {
+
+    /** How many of the expiries and scheduled changes of these lists are tried. */
+    static final int EVENTS_MAX = 100;
+
+    /** Each of them takes a look at all keys of the lists, so long lists get fewer. */
+    private static final int KEY_LOOKS_MAX = 100_000;
+
+    private static final String LOWEST_LAYER = "global";
+
+    private final State state;
+    private final String namespace;
+    private final SortedSet<String> roots = new TreeSet<>();
+
+    /** Looks at the lists to which those keys belong, in the state after their change. */
+    public BrokenLists(State state, String namespace, Collection<String> keys) {
+        this.state = state;
+        this.namespace = namespace;
+        keys.forEach(key -> roots.add(Namespace.rootOf(Objects.requireNonNullElse(ListKeys.listOfWhole(key), key))));
+    }
+
+    /** Looks at all lists of the namespace. */
+    public static BrokenLists ofAll(State state, String namespace) {
+        List<String> items = new ArrayList<>();
+        state.namespace(namespace).values().forEachKey(key -> {
+            if (key.indexOf('[') > 0) {
+                items.add(key);
+            }
+        });
+        return new BrokenLists(state, namespace, items);
+    }
+
+    /** The lists of all namespaces that are broken now. Takes time in proportion to the keys of those that have lists. */
+    public static List<BrokenList> inStore(State state) {
+        return state.namespaceNames().stream()
+                .filter(name -> !SystemNamespaces.isReserved(name) && state.namespace(name).hasIndexes())
+                .flatMap(name -> ofAll(state, name).now().stream())
+                .toList();
+    }
+
+    /** Throws an {@link IllegalStateException} if the list with those keys is broken. Lists in its items may be. */
+    public static void requireWhole(WholeList list, Collection<String> keys) {
+        for (ListShape shape : ListShape.of(keys)) {
+            BrokenList fault = KeyGroups.uniform(shape.name()).equals(KeyGroups.uniform(list.name())) ? shape.fault(list.namespace()) : null;
+            if (fault != null) {
+                throw new IllegalStateException(fault.toString());
+            }
+        }
+    }
+
+    /** All that is wrong or will be, once for each list. */
+    public List<BrokenList> all() {
+        Map<String, BrokenList> byName = new LinkedHashMap<>();
+        Stream.of(now(), whenDue(), whenPromoted())
+                .flatMap(List::stream)
+                .forEach(broken -> byName.putIfAbsent(KeyGroups.uniform(broken.name()), broken));
+        return List.copyOf(byName.values());
+    }
+
+    public List<BrokenList> now() {
+        return in(state.namespace(namespace));
+    }
+
+    /** Those that are broken with these changes on top; null removes. */
+    List<BrokenList> with(Map<String, @Nullable String> changes) {
+        Map<String, @Nullable VersionedValue> values = new HashMap<>();
+        changes.forEach((key, value) -> values.put(key, value == null ? null : new VersionedValue(value, 0, 0)));
+        return in(state.namespace(namespace).with(values));
+    }
+
+    private List<BrokenList> whenPromoted() {
+        return Rollouts.openIn(state, namespace).stream()
+                .flatMap(rollout -> with(Rollouts.candidates(state, namespace)).stream()
+                        .map(broken -> broken.whenPromoted(rollout.id())))
+                .toList();
+    }
+
+    /** Runs the voters' own code on a state that has only this namespace, and what is pending for these lists. */
+    List<BrokenList> whenDue() {
+        List<BrokenList> found = new ArrayList<>();
+        State future = withPendingOnly();
+        int keys = roots.stream().mapToInt(root -> state.namespace(namespace).related(root).size()).sum();
+        for (int i = 0; i < Math.min(EVENTS_MAX, 1 + KEY_LOOKS_MAX / (1 + keys)); i++) {
+            Pending next = ScheduleIndex.pending(future, 1).stream().findFirst().orElse(null);
+            if (next == null) {
+                break;
+            }
+            Evaluation tick = Evaluation.ofTick(future, next.due());
+            Namespace tried = Objects.requireNonNullElse(tick.attempted(), tick.after()).namespace(namespace);
+            future = tick.after();
+            boolean isDropped = tried.revision() != future.namespace(namespace).revision();
+            boolean isLastOfItsTime = ScheduleIndex.of(future).dueBy(next.due()) == 0;
+            if (isDropped || isLastOfItsTime) {
+                in(tried).forEach(broken -> found.add(broken.when(next, isDropped)));
+            }
+        }
+        return found;
+    }
+
+    private State withPendingOnly() {
+        String expiry = SystemNamespaces.expiry(namespace);
+        Namespace temporary = state.namespace(expiry);
+        Map<String, VersionedValue> expiries = new HashMap<>();
+        temporary.forEach((key, entry) -> {
+            if (roots.contains(Namespace.rootOf(key))) {
+                expiries.put(key, entry);
+            }
+        });
+        PersistentMap.Edit<Namespace> kept = PersistentMap.<Namespace>empty().edit();
+        kept.put(namespace, state.namespace(namespace));
+        kept.put(expiry, Namespace.of(expiries));
+        kept.put(SystemNamespaces.SCHEDULED, Namespace.of(scheduled()));
+        return new State(state.head(), state.time(), state.settings(), kept.build(), state.bytes());
+    }
+
+    /** The scheduled changes that concern these lists, by id. */
+    SortedMap<String, VersionedValue> scheduled() {
+        SortedMap<String, VersionedValue> found = new TreeMap<>();
+        state.namespace(SystemNamespaces.SCHEDULED).forEach((id, entry) -> {
+            if (entry.value().contains(namespace)
+                    && ScheduleIndex.scheduled(state, id).isPresent()
+                    && PendingText.operations(entry.value()).stream().anyMatch(this::isConcerned)) {
+                found.put(id, entry);
+            }
+        });
+        return found;
+    }
+
+    private boolean isConcerned(Operation operation) {
+        String key = Objects.requireNonNullElse(ListKeys.listOfWhole(operation.key()), operation.key());
+        return operation.namespace().equals(namespace) && roots.contains(Namespace.rootOf(key));
+    }
+
+    private List<BrokenList> in(Namespace values) {
+        List<BrokenList> found = new ArrayList<>();
+        for (String root : values.hasIndexes() ? roots : Set.<String>of()) {
+            for (ListShape shape : ListShape.of(values.related(root))) {
+                BrokenList fault = shape.fault(namespace);
+                String lower = fault == null || shape.hasFirst() ? null : lowerLayerWith(shape.name());
+                if (lower != null) {
+                    found.add(BrokenList.hiding(namespace, shape.name(), lower));
+                } else if (fault != null && isList(shape, values)) {
+                    found.add(fault);
+                }
+            }
+        }
+        return found;
+    }
+
+    private boolean isList(ListShape shape, Namespace values) {
+        KeyRule rule = state.schemaOf(namespace).listRuleFor(shape.name());
+        return shape.looksLikeList(values) || (rule != null && !rule.isPattern());
+    }
+
+    /** The lists that those keys begin in this namespace, and that hide a longer one of a lower layer: their writer may expect a merge. */
+    public List<BrokenList> hidingMore(Set<String> written) {
+        List<BrokenList> found = new ArrayList<>();
+        for (ListShape shape : ListShape.of(written)) {
+            String name = shape.name();
+            String lower = lowerLayerWith(name);
+            if (lower != null
+                    && written.containsAll(ListKeys.of(state.namespace(namespace), name))
+                    && ListKeys.of(state.namespace(lower), name).size()
+                            > written.stream().filter(key -> ListKeys.isIn(name, key)).count()) {
+                found.add(BrokenList.hiding(namespace, name, lower));
+            }
+        }
+        return found;
+    }
+
+    /** The nearest of the usual layers below this namespace that has a list of that name. An inner list goes with its outer one. */
+    private @Nullable String lowerLayerWith(String list) {
+        if (!ListKeys.indexes(list).isEmpty()) {
+            return null;
+        }
+        for (String layer = namespace; !layer.equals(LOWEST_LAYER); ) {
+            layer = layer.contains("/") ? layer.substring(0, layer.lastIndexOf('/')) : LOWEST_LAYER;
+            Namespace lower = state.namespace(layer);
+            if (lower.hasIndexes() && ListKeys.of(lower, list).stream().anyMatch(key -> isFirst(list, key))) {
+                return layer;
+            }
+        }
+        return null;
+    }
+
+    private static boolean isFirst(String list, String key) {
+        ListKeys.Index index = ListKeys.indexIn(list, key);
+        return index != null && index.isBracketed() && index.number() == 0;
+    }
+}

@@ -1,0 +1,142 @@
+package dev.confab.internal.state;
+
+import dev.confab.internal.schema.Ascii;
+import dev.confab.internal.schema.Schema;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a list is spelled in keys: {@code hosts[0]} and {@code routes[1].port} are items, {@code hosts} is the list as one text, and
+ * {@code hosts[..]} names all of these. Other spellings of a name count as in {@link KeyGroups}. Pure.
+ */
+public final class ListKeys {
+
+    private static final int DIGITS_MAX = 9;
+
+    /** How many numbers of one key are taken for indexes. */
+    private static final int INDEXES_MAX = 50;
+
+    private ListKeys() {}
+
+    /**
+     * A number in a key, which splits it: {@code routes}, 1 and {@code .port}.
+     *
+     * @param isBracketed false for {@code hosts.1}
+     */
+    public record Index(String list, int number, boolean isBracketed, String rest) {}
+
+    /** The key that stands for all keys of that list. */
+    public static String whole(String list) {
+        return list + Schema.WHOLE_LIST;
+    }
+
+    /** The list for which a key of {@link #whole} stands; null for any other key. */
+    public static @Nullable String listOfWhole(String key) {
+        int end = key.length() - Schema.WHOLE_LIST.length();
+        return end > 0 && key.endsWith(Schema.WHOLE_LIST) ? key.substring(0, end) : null;
+    }
+
+    public static String item(String list, int index) {
+        return list + "[" + index + "]";
+    }
+
+    /** Whether the key is an item of that list, or the list as one text. */
+    public static boolean isIn(String list, String key) {
+        return isInAny(Set.of(KeyGroups.uniform(list)), key);
+    }
+
+    /** Whether the key belongs to one of the lists with those {@linkplain KeyGroups#uniform uniform} names. */
+    static boolean isInAny(Set<String> lists, String key) {
+        return lists.contains(KeyGroups.uniform(key))
+                || indexes(key).stream().anyMatch(index -> lists.contains(KeyGroups.uniform(index.list())));
+    }
+
+    /** The keys of that list in the namespace. */
+    public static List<String> of(Namespace namespace, String list) {
+        return namespace.related(Namespace.rootOf(list)).stream()
+                .filter(key -> isIn(list, key))
+                .toList();
+    }
+
+    /** Whether the namespace has an item of that list in brackets. */
+    public static boolean hasItems(Namespace namespace, String list) {
+        return namespace.hasIndexes()
+                && of(namespace, list).stream()
+                        .map(key -> indexIn(list, key))
+                        .anyMatch(index -> index != null && index.isBracketed());
+    }
+
+    /** Null if the key is no item of that list. */
+    public static @Nullable Index indexIn(String list, String key) {
+        String uniform = KeyGroups.uniform(list);
+        return indexes(key).stream()
+                .filter(index -> KeyGroups.uniform(index.list()).equals(uniform))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The numbers in a key, from the outermost on. They may also be keys of maps. */
+    static List<Index> indexes(String key) {
+        List<Index> indexes = new ArrayList<>();
+        int at = endOfName(key, 0);
+        while (at < key.length() && indexes.size() < INDEXES_MAX) {
+            boolean isBracketed = key.charAt(at) == '[';
+            int end = isBracketed ? key.indexOf(']', at) : endOfName(key, at + 1);
+            if (end < 0) {
+                break;
+            }
+            if (at > 0 && isIndex(key, at + 1, end)) {
+                int number = Integer.parseInt(key, at + 1, end, 10);
+                String rest = key.substring(isBracketed ? end + 1 : end);
+                indexes.add(new Index(key.substring(0, at), number, isBracketed, rest));
+            }
+            at = endOfName(key, end);
+        }
+        return indexes;
+    }
+
+    private static int endOfName(String key, int from) {
+        int end = from;
+        while (end < key.length() && key.charAt(end) != '.' && key.charAt(end) != '[') {
+            end++;
+        }
+        return end;
+    }
+
+    /** Decimal, without leading zeros. */
+    private static boolean isIndex(String key, int from, int end) {
+        int digits = end - from;
+        return digits > 0
+                && digits <= DIGITS_MAX
+                && Ascii.digitsEnd(key, from) == end
+                && (digits == 1 || key.charAt(from) != '0');
+    }
+
+    /**
+     * Returns the keys and values of a list. An empty one is an empty text, as in files.
+     *
+     * @param items each a text, or a map of the keys below the item to their texts
+     */
+    public static Map<String, String> flattened(String list, List<?> items) {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (int i = 0; i < items.size(); i++) {
+            Map<?, ?> fields = items.get(i) instanceof Map<?, ?> map ? map : Collections.singletonMap("", items.get(i));
+            for (Map.Entry<?, ?> field : fields.entrySet()) {
+                if (!(field.getKey() instanceof String name && field.getValue() instanceof String value)) {
+                    throw new IllegalArgumentException("an item must be a String or a Map<String, String>, but "
+                            + item(list, i) + " is not; write nested keys out, as tls.port or tags[0]");
+                }
+                values.put(item(list, i) + (name.isEmpty() || name.startsWith("[") ? "" : ".") + name, value);
+            }
+            if (fields.isEmpty()) {
+                values.put(item(list, i), "");
+            }
+        }
+        return items.isEmpty() ? Map.of(list, "") : values;
+    }
+}
