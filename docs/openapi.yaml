@@ -108,6 +108,49 @@ paths:
       parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
                    {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+  /v1/lists/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/listName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    get:
+      operationId: getList
+      summary: The keys and values of a list, in the order of their indexes.
+      parameters: [{$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/StoredList'}}},
+          headers: {ETag: {$ref: '#/components/headers/ETag'},
+            Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
+        '304': {$ref: '#/components/responses/NotModified'}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: putList
+      summary: Replaces a list.
+      description: A transaction or a rollout does that if it also removes the key NAME[..]. A rollback of that key rolls the list back.
+      parameters: [{name: expiresAfter, in: query, schema: {$ref: '#/components/schemas/Duration'}, description: Then the earlier list comes back. Needs rules 6.},
+                   {name: effectiveAt, in: query, schema: {type: string, format: date-time}, description: Schedules it. Needs rules 6.},
+                   {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
+                   {$ref: '#/components/parameters/IfMatch'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewList'}}}}
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+    delete:
+      operationId: removeList
+      summary: Removes a list.
+      parameters: [{name: effectiveAt, in: query, schema: {type: string, format: date-time}, description: Schedules it. Needs rules 6.},
+                   {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
+                   {$ref: '#/components/parameters/IfMatch'}]
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+  /v1/renumberings/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/listName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    post:
+      operationId: renumberList
+      summary: Closes the gaps of a list. Sealed items cannot be moved.
+      parameters: [{name: without, in: query, schema: {type: integer, minimum: 0}, description: Removes the item of that index first.},
+                   {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}]
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/transactions:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
                  {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
@@ -712,6 +755,7 @@ components:
       description: A token from one of the node's token files or, only while grants are enforced, a JWT of one of its issuers.
 
   parameters:
+    listName: {name: name, in: query, required: true, schema: {type: string}, description: 'The name of the list, such as hosts.'}
     namespace: {name: namespace, in: path, required: true, schema: {type: string}, description: Its slashes may be plain or escaped.}
     key: {name: key, in: path, required: true, schema: {type: string}, description: Its slashes must be escaped.}
     pending: {name: pending, in: path, required: true, schema: {type: string}, description: An id from the list.}
@@ -859,6 +903,13 @@ components:
         effectiveAt: {$ref: '#/components/schemas/Time', description: Schedules the changes.}
     Import: {type: object, additionalProperties: false, required: [values], properties: {
       values: {type: object, additionalProperties: {$ref: '#/components/schemas/NewValue'}}}}
+    NewList: {description: Either items or records., type: object, additionalProperties: false, properties: {
+      items: {type: array, items: {$ref: '#/components/schemas/NewValue'}},
+      records: {type: array, items: {type: object, additionalProperties: {$ref: '#/components/schemas/NewValue'}}, description: 'For each item its keys, such as port or tls.url.'}}}
+    StoredList: {type: object, additionalProperties: false, required: [namespace, name, values], properties: {
+      namespace: {type: string}, name: {type: string}, sealed: {$ref: '#/components/schemas/Sealed'},
+      values: {type: object, additionalProperties: {type: string}, description: Empty if there is no such list.}}}
+    Warnings: {type: array, items: {type: string}, description: 'What the writer should know, such as a gap in a list, with the command that mends it.'}
     Patch: {type: object, additionalProperties: false, properties: {
       namespaces: {type: object, additionalProperties: {$ref: '#/components/schemas/NamespacePatch'}}}}
     RuleChanges: {type: object, additionalProperties: false, required: [rules], properties: {
@@ -878,14 +929,14 @@ components:
       outcome: {enum: [committed, unchanged]}, revision: {$ref: '#/components/schemas/Revision'}, position: {$ref: '#/components/schemas/Position'},
       setBy: {type: array, items: {$ref: '#/components/schemas/Revision'}, description: 'The commits that set its keys, newest first, for /v1/adoption.'},
       abortedRollouts: {$ref: '#/components/schemas/Notices'}, openRollouts: {$ref: '#/components/schemas/Notices', description: Their candidates stay in use.},
-      breaches: {$ref: '#/components/schemas/Violations', description: Of forced rules.}}}
+      breaches: {$ref: '#/components/schemas/Violations', description: Of forced rules.}, warnings: {$ref: '#/components/schemas/Warnings'}}}
     Tried: {description: The answer to a dry run., type: object, required: [accepted, revision, position, differences, abortedRollouts, openRollouts], properties: {
       endedTemporaryValues: {type: array, items: {$ref: '#/components/schemas/Expiry'}},
       accepted: {type: boolean}, revision: {$ref: '#/components/schemas/Revision'},
       position: {$ref: '#/components/schemas/Position', description: 'With this in If-Match, a write of namespaces does what was shown, or nothing.'},
       differences: {type: array, items: {$ref: '#/components/schemas/Difference'}}, refusal: {$ref: '#/components/schemas/Problem'},
       denial: {$ref: '#/components/schemas/Problem', description: The right that the write would lack.}, abortedRollouts: {$ref: '#/components/schemas/Notices'},
-      openRollouts: {$ref: '#/components/schemas/Notices'}, breaches: {$ref: '#/components/schemas/Violations', description: Of forced rules.}}}
+      openRollouts: {$ref: '#/components/schemas/Notices'}, breaches: {$ref: '#/components/schemas/Violations', description: Of forced rules.}, warnings: {$ref: '#/components/schemas/Warnings'}}}
     RolloutStarted:
       type: object
       required: [plan]

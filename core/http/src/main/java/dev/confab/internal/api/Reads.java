@@ -52,7 +52,7 @@ final class Reads {
                         .map(stored -> format.isPresent()
                                 ? text(call, namespace, key, stored)
                                 : json(call, namespace, key, stored)),
-                namespace + " has no key " + key);
+                ListOperations.noKey(call.state().namespace(namespace), namespace, key));
     }
 
     /** Refuses a sealed value, so that a script cannot mistake ciphertext for the value. */

@@ -10,6 +10,8 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.api.message.NodeMessages.StatusView;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.node.Diagnosis;
+import dev.confab.internal.state.BrokenList;
+import dev.confab.internal.state.BrokenLists;
 import dev.confab.internal.voters.Placement;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.runtime.ClusterReport;
@@ -23,6 +25,8 @@ import java.util.stream.Stream;
 /** Asks all nodes who votes and what is wrong. Their problems may quote any value, so it needs {@code READ} on everything. */
 final class StatusOperation {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+    private static final int BROKEN_LISTS_MAX = 1_000;
 
     private StatusOperation() {}
 
@@ -70,7 +74,13 @@ final class StatusOperation {
                 voters,
                 findings.stream().map(Diagnosis.Finding::line).toList(),
                 findings.stream().map(found -> found.code().toString()).toList(),
-                views.notes(isProtected ? unprotected : List.of()));
+                Stream.concat(brokenLists(call), views.notes(isProtected ? unprotected : List.of()).stream())
+                        .toList());
+    }
+
+    /** These are no problems, which would fail a check: a map whose keys are numbers can look the same. */
+    private static Stream<String> brokenLists(Call call) {
+        return BrokenLists.inStore(call.state()).stream().limit(BROKEN_LISTS_MAX).map(BrokenList::toString);
     }
 
     /** A command that has joined for a moment is not among the nodes that are asked. */

@@ -153,7 +153,7 @@ final class Write {
                 .or(() -> dryRun.outcome()
                         .filter(Outcome.Conflict.class::isInstance)
                         .map(outcome -> conflict((Outcome.Conflict) outcome)));
-        return dryRunAnswer(refusal, differences, dryRun.abortedRollouts(), Optional.empty());
+        return dryRunAnswer(refusal, differences, dryRun.abortedRollouts(), Optional.empty(), dryRun.warnings());
     }
 
     /** The position is from before the dry run, so a write with it in {@code If-Match} does what was shown, or nothing. */
@@ -161,7 +161,8 @@ final class Write {
             Optional<Problem> refusal,
             Map<String, Comparison> differences,
             Collection<String> aborted,
-            Optional<List<String>> plan) {
+            Optional<List<String>> plan,
+            List<String> warnings) {
         return new DryRunView(
                 refusal.isEmpty() && denial.isEmpty(),
                 call.state().revision(),
@@ -177,7 +178,8 @@ final class Write {
                 temporaryValues(differences),
                 rollouts(rollout -> aborted.contains(rollout.id())),
                 openRollouts(aborted),
-                breaches);
+                breaches,
+                warnings);
     }
 
     /** Those of the keys that it names or changes. */
@@ -202,7 +204,7 @@ final class Write {
 
     DryRunView dryRunAnswer(RolloutPreview preview) {
         return dryRunAnswer(
-                preview.failure().map(Problem::of), preview.changes(), List.of(), Optional.of(preview.plan()));
+                preview.failure().map(Problem::of), preview.changes(), List.of(), Optional.of(preview.plan()), List.of());
     }
 
     /** Adds to the answer the values that break forced rules. */
@@ -229,7 +231,8 @@ final class Write {
                         && rollout.phase() == RolloutPhase.ABORTED
                         && rollout.revision() == outcome.revision()),
                 openRollouts(List.of()),
-                breaches);
+                breaches,
+                outcome.warnings());
     }
 
     private Problem conflict(Outcome.Conflict conflict) {

@@ -80,6 +80,11 @@ final class ServedCluster implements AutoCloseable {
                 POST searches?pageBytes=1000 {'text':'a'}
                 PUT keys/NS/a?because=why&as=ann&timeout=10s 1
                 PUT keys/NS/b?expiresAfter=1h 2
+                PUT lists/NS?name=l {'items':['x',2,'z']}
+                PUT lists/NS?name=m&dryRun=true {'records':[{'port':80}]}
+                GET lists/NS?name=l
+                POST renumberings/NS?name=l&without=0
+                DELETE lists/NS?name=l
                 GET head?sync=true&history=true
                 PUT labels/NS?label=good&move=true
                 GET labels/NS

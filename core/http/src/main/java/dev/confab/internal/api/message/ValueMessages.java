@@ -10,6 +10,9 @@ import java.util.Optional;
 /** The present values and rules. */
 public interface ValueMessages {
 
+    /** The keys of a list and their values, in the order of their indexes. */
+    record ListView(String namespace, String name, @Json.Flag boolean sealed, Map<String, String> values) {}
+
     record KeyView(
             String namespace,
             String key,

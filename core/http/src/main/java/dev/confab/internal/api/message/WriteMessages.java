@@ -33,6 +33,9 @@ public interface WriteMessages {
 
     record ImportBody(@Json.Required Map<String, String> values) {}
 
+    /** Either texts, or for each item its keys and values. */
+    record ListBody(Optional<List<String>> items, Optional<List<Map<String, String>>> records) {}
+
     record PatchBody(Map<String, NamespacePatch> namespaces) {}
 
     /** Null removes a value or rule. */
@@ -60,7 +63,8 @@ public interface WriteMessages {
             List<Long> setBy,
             List<RolloutNotice> abortedRollouts,
             List<RolloutNotice> openRollouts,
-            Optional<List<ViolationView>> breaches) {}
+            Optional<List<ViolationView>> breaches,
+            List<String> warnings) {}
 
     /** The refusal and the denial are problems. */
     record DryRunView(
@@ -75,5 +79,6 @@ public interface WriteMessages {
             List<PendingView> endedTemporaryValues,
             List<RolloutNotice> abortedRollouts,
             List<RolloutNotice> openRollouts,
-            Optional<List<ViolationView>> breaches) {}
+            Optional<List<ViolationView>> breaches,
+            List<String> warnings) {}
 }

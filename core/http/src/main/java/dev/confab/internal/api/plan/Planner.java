@@ -14,6 +14,8 @@ import dev.confab.internal.directory.SchemaFile;
 import dev.confab.internal.text.NameList;
 import dev.confab.schema.Rule;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +34,12 @@ public final class Planner {
     private final Map<String, Map<String, @Nullable String>> values = new TreeMap<>();
 
     private final Map<String, NamespacePatch> patches = new TreeMap<>();
+
+    /** By namespace and key, what expiries and promotions would bring; empty for a removal. */
+    private final Map<String, Map<String, Optional<String>>> restored = new HashMap<>();
+
+    private final Map<String, Map<String, Optional<String>>> promoted = new HashMap<>();
+    private final Map<String, Units> units = new HashMap<>();
     private final List<String> leftAlone = new ArrayList<>();
     private final List<String> schemasLeftAlone = new ArrayList<>();
     private final Map<String, List<String>> leftToRollouts = new TreeMap<>();
@@ -52,6 +60,12 @@ public final class Planner {
                 .filter(each -> each.phase().isOpen())
                 .toList();
         List<PendingView> pending = cluster.pending();
+        pending.forEach(each -> each.key().ifPresent(key -> restored.computeIfAbsent(
+                        each.namespace().orElseThrow(), any -> new HashMap<>())
+                .put(key, each.restores())));
+        open.stream().flatMap(Candidate::of).forEach(each -> promoted.computeIfAbsent(
+                        each.namespace(), any -> new HashMap<>())
+                .put(each.key(), each.value()));
         compareAll();
         pending.forEach(this::consider);
         open.forEach(this::consider);
@@ -88,6 +102,9 @@ public final class Planner {
     }
 
     private void compare(String namespace, Contents present) {
+        if (restored.containsKey(namespace) || promoted.containsKey(namespace)) {
+            units.put(namespace, unitsOf(namespace, present.values()));
+        }
         Map<String, @Nullable String> newRules = null;
         if (files.values().containsKey(namespace)
                 || (files.prune() && !present.values().isEmpty())) {
@@ -111,7 +128,7 @@ public final class Planner {
         }
     }
 
-    /** A temporary value stays if the file agrees with what will return. */
+    /** A temporary value stays if the file agrees with what will return. A list is temporary if one of its items is. */
     private void consider(PendingView pending) {
         if (pending.namespaces().stream().noneMatch(this::isInCharge)) {
             return;
@@ -124,11 +141,12 @@ public final class Planner {
         String namespace = pending.namespace().orElseThrow();
         String key = pending.key().get();
         String temporary = pending.id() + " has a temporary value of " + pending.author() + " until " + pending.due();
-        if (wanted(namespace, key).equals(pending.restores())) {
-            newValues(namespace).remove(key);
+        if (units(namespace).isWantedAfter(key, restored.getOrDefault(namespace, Map.of()))) {
+            units(namespace).of(key).forEach(newValues(namespace)::remove);
             leftTemporary.add(pending.id());
             warnings.add(temporary + ", which stays; the files match the value that will be restored");
-        } else if (newValues(namespace).containsKey(key)) {
+        } else if (isWritten(namespace, key)) {
+            newValues(namespace).put(key, wanted(namespace).get(key));
             warnings.add(temporary + ", which this plan replaces");
         } else {
             warnings.add(temporary + ", and will then differ from its file; to keep it: confab pending cancel "
@@ -136,43 +154,63 @@ public final class Planner {
         }
     }
 
-    /** To write a candidate would give it to everybody at once, so a rollout that goes on keeps its keys. */
+    /** To write a candidate would give it to everybody at once, so a rollout that goes on keeps its keys and its lists. */
     private void consider(RolloutView rollout) {
         List<Candidate> candidates = Candidate.of(rollout)
                 .filter(each -> files.covers(each.namespace()))
                 .toList();
         List<Candidate> unwanted = candidates.stream()
-                .filter(each -> !wanted(each.namespace(), each.key()).equals(each.value()))
+                .filter(each -> !units(each.namespace())
+                        .isWantedAfter(each.key(), promoted.getOrDefault(each.namespace(), Map.of())))
                 .toList();
         if (rollout.fromPlan()
                 && rollout.namespaces().stream().allMatch(files::covers)
                 && unwanted.stream().map(Candidate::namespace).anyMatch(this::isInCharge)) {
             aborts.add(rollout.id());
-        } else if (unwanted.stream()
-                .noneMatch(each -> newValues(each.namespace()).containsKey(each.key()))) { // else the write aborts it
-            for (Candidate each : candidates) {
-                if (newValues(each.namespace()).remove(each.key(), each.value().orElse(null))) {
-                    leftToRollouts
-                            .computeIfAbsent(rollout.id(), absent -> new ArrayList<>())
-                            .add(each.name());
-                }
-            }
-            if (!unwanted.isEmpty()) {
-                warnings.add("rollout " + rollout.id() + " of " + rollout.author()
-                        + " continues with values that differ from the files: "
-                        + NameList.of(unwanted.stream().map(Candidate::name).toList())
-                        + "; to end it: confab rollout abort " + rollout.id());
+        } else if (unwanted.stream().noneMatch(each -> isWritten(each.namespace(), each.key()))) {
+            leaveTo(rollout, candidates, unwanted);
+        } else if (candidates.stream().noneMatch(each -> newValues(each.namespace()).containsKey(each.key()))) {
+            aborts.add(rollout.id()); // older voters abort it only for a write of one of its own keys
+        }
+    }
+
+    private void leaveTo(RolloutView rollout, List<Candidate> candidates, List<Candidate> unwanted) {
+        for (Candidate each : candidates) {
+            if (newValues(each.namespace()).remove(each.key(), each.value().orElse(null))) {
+                leftToRollouts
+                        .computeIfAbsent(rollout.id(), absent -> new ArrayList<>())
+                        .add(each.name());
             }
         }
+        if (!unwanted.isEmpty()) {
+            warnings.add("rollout " + rollout.id() + " of " + rollout.author()
+                    + " continues with values that differ from the files: "
+                    + NameList.of(unwanted.stream().map(Candidate::name).toList())
+                    + "; to end it: confab rollout abort " + rollout.id());
+        }
+    }
+
+    /** Whether the plan writes that key, or another of its list. */
+    private boolean isWritten(String namespace, String key) {
+        return units(namespace).of(key).stream().anyMatch(newValues(namespace)::containsKey);
+    }
+
+    private Units units(String namespace) {
+        return units.computeIfAbsent(namespace, any -> unitsOf(namespace, Map.of()));
+    }
+
+    private Units unitsOf(String namespace, Map<String, String> present) {
+        Set<String> pending = new HashSet<>(restored.getOrDefault(namespace, Map.of()).keySet());
+        pending.addAll(promoted.getOrDefault(namespace, Map.of()).keySet());
+        return new Units(present, wanted(namespace), pending);
     }
 
     private boolean isInCharge(String namespace) {
         return values.containsKey(namespace) || (files.prune() && files.covers(namespace));
     }
 
-    private Optional<String> wanted(String namespace, String key) {
-        return Optional.ofNullable(
-                files.values().getOrDefault(namespace, Map.of()).get(key));
+    private Map<String, String> wanted(String namespace) {
+        return files.values().getOrDefault(namespace, Map.of());
     }
 
     private Map<String, @Nullable String> newValues(String namespace) {

@@ -1,0 +1,83 @@
+package dev.confab.internal.api;
+
+import dev.confab.ConfigList;
+import dev.confab.Transaction;
+import dev.confab.internal.api.message.ValueMessages.ListView;
+import dev.confab.internal.api.message.WriteMessages.ListBody;
+import dev.confab.internal.state.ListKeys;
+import dev.confab.internal.state.Namespace;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads and writes of a list as a whole. */
+final class ListOperations {
+
+    private ListOperations() {}
+
+    /** Also a broken list can be read, so that it can be mended. */
+    static Record read(Call call) {
+        String namespace = call.readableNamespace();
+        String name = call.query().require("name");
+        Namespace stored = call.state().namespace(namespace);
+        List<String> keys = new ArrayList<>(ListKeys.of(stored, name));
+        call.reserveEntries(keys.size());
+        keys.sort(Comparator.comparingInt(key -> Optional.ofNullable(ListKeys.indexIn(name, key))
+                .map(ListKeys.Index::number)
+                .orElse(-1)));
+        Map<String, String> values = new LinkedHashMap<>();
+        keys.forEach(key -> values.put(key, stored.get(key).orElseThrow().value()));
+        return new ListView(namespace, name, call.state().seals().covers(namespace), values);
+    }
+
+    static Record put(Call call) {
+        ListBody body = call.body(ListBody.class);
+        if (body.items().isPresent() == body.records().isPresent()) {
+            throw new IllegalArgumentException("a list must have either items or records");
+        }
+        List<?> items = body.items().isPresent() ? body.items().get() : body.records().orElseThrow();
+        String namespace = call.query().part("namespace");
+        String name = call.query().require("name");
+        Transaction transaction = call.author().transaction();
+        Write write = new Write(call).requireWrite(namespace, ListKeys.flattened(name, items).keySet());
+        call.query()
+                .find("expiresAfter")
+                .ifPresentOrElse(
+                        time -> transaction.putList(namespace, name, items, Query.duration("expiresAfter", time)),
+                        () -> transaction.putList(namespace, name, items));
+        return commit(call, write, transaction);
+    }
+
+    static Record remove(Call call) {
+        String namespace = call.query().part("namespace");
+        Write write = new Write(call).requireWrite(namespace, List.of());
+        return commit(call, write, call.author().transaction().removeList(namespace, call.query().require("name")));
+    }
+
+    private static Record commit(Call call, Write write, Transaction transaction) {
+        Conditions.of(call).revision().ifPresent(seen -> transaction.ifRevision(call.query().part("namespace"), seen));
+        call.query().find("effectiveAt").ifPresent(time -> transaction.effectiveAt(Query.time("effectiveAt", time)));
+        return write.run(transaction::dryRun, transaction::commit);
+    }
+
+    /** Closes the gaps, perhaps after it has removed one item. */
+    static Record renumber(Call call) {
+        String namespace = call.query().part("namespace");
+        Conditions.of(call).requireNone();
+        Write write = new Write(call).requireWrite(namespace, List.of());
+        ConfigList list = call.author().map(namespace).list(call.query().require("name"));
+        Optional<Long> without = call.query().number("without");
+        return write.answer(without.map(index -> list.removeItem((int) Math.min(index, Integer.MAX_VALUE)))
+                .orElseGet(list::renumber)
+                .join());
+    }
+
+    /** What a read of a missing key says. */
+    static String noKey(Namespace values, String namespace, String key) {
+        boolean isList = values.value(key) == null && ListKeys.hasItems(values, key);
+        return namespace + " has no key " + key + (isList ? ", but a list of that name; see GET /v1/lists" : "");
+    }
+}
