@@ -7,6 +7,7 @@ import dev.confab.cli.access.TenantCommand;
 import dev.confab.cli.git.ApplyCommand;
 import dev.confab.cli.git.ExportCommand;
 import dev.confab.cli.git.PlanCommand;
+import dev.confab.cli.list.ListCommand;
 import dev.confab.cli.node.NodeCommand;
 import dev.confab.cli.node.StatusCommand;
 import dev.confab.cli.read.DiffCommand;
@@ -56,6 +57,7 @@ final class CommandTree {
         commands.put("find", FindCommand::new);
         commands.put("put", PutCommand::new);
         commands.put("remove", RemoveCommand::new);
+        commands.put("list", ListCommand::new);
         commands.put("import", ImportCommand::new);
         commands.put("export", ExportCommand::new);
         commands.put("plan", PlanCommand::new);

@@ -3,8 +3,11 @@ package dev.confab.cli;
 import dev.confab.cli.rollout.RolloutNotices;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.text.Escapes;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * What came of a command. Immutable.
@@ -34,12 +37,22 @@ public record Report(int exitCode, String text, String complaint, Map<String, ?>
         return new Report(exitCode, text, complaint + lines, all);
     }
 
+    /** Adds them to the complaint and the JSON, if there are any. */
+    public Report withWarnings(List<String> warnings) {
+        String lines = warnings.stream()
+                .map(warning -> "warning: " + Escapes.line(warning) + "\n")
+                .collect(Collectors.joining());
+        return warnings.isEmpty() ? this : with(lines, Json.object("warnings", warnings));
+    }
+
     /** What became of a write. */
     public static Report of(WriteView write) {
         Map<String, Object> json = Json.object("outcome", write.outcome(), "revision", write.revision());
         return switch (write.outcome()) {
-            case "committed" -> done("committed as revision " + write.revision() + "\n", json);
-            case "unchanged" -> done("unchanged: it is so already\n", json);
+            case "committed" -> done("committed as revision " + write.revision() + "\n", json).withWarnings(write.warnings());
+            case "unchanged" ->
+                done(write.warnings().isEmpty() ? "unchanged: it is so already\n" : "unchanged\n", json)
+                        .withWarnings(write.warnings());
             default ->
                 new Report(
                         ExitCode.REFUSED,

@@ -2,6 +2,7 @@ package dev.confab.cli.client;
 
 import dev.confab.cli.ConfabCommand;
 import dev.confab.cli.Failure;
+import dev.confab.cli.RefusedException;
 import dev.confab.cli.access.GrantScope;
 import dev.confab.cli.write.Written;
 import dev.confab.internal.api.Problem;
@@ -15,6 +16,7 @@ import dev.confab.internal.api.message.RolloutMessages.EvidenceView;
 import dev.confab.internal.api.message.RolloutMessages.RolloutList;
 import dev.confab.internal.api.message.RolloutMessages.RolloutView;
 import dev.confab.internal.api.message.ValueMessages.Contents;
+import dev.confab.internal.api.message.ValueMessages.ListView;
 import dev.confab.internal.api.message.ValueMessages.NamespacePage;
 import dev.confab.internal.api.message.ValueMessages.NamespaceView;
 import dev.confab.internal.api.message.ValueMessages.PendingList;
@@ -194,6 +196,18 @@ public final class ClusterClient implements ClusterReader {
 
     public EvidenceView evidence(String id) {
         return send(ApiRequest.get("rollouts", id, "evidence"), EvidenceView.class);
+    }
+
+    /** The keys and values of a list; empty if the node's release has no lists. */
+    public Optional<ListView> list(String namespace, String name) {
+        return sendIfKnown(ApiRequest.inNamespace("GET", "lists", namespace).withText("name", name), ListView.class);
+    }
+
+    /** As {@link #list}, but refuses such a node: it would take the name of a whole list for a key. */
+    public ListView requireList(String namespace, String name) {
+        return list(namespace, name)
+                .orElseThrow(() -> new RefusedException(
+                        "lists need a node of release 0.5.0 or later; use the URL of one, or --seeds"));
     }
 
     public LabelsView labels(String namespace) {

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -116,6 +117,7 @@ public final class PlanCommand extends ClusterCommand {
             try {
                 DryRunView dryRun = cluster.dryRun(PlanFile.patch(view.plan()));
                 warn(cluster, view);
+                dryRun.warnings().forEach(program()::warn);
                 if (dryRun.refusal().isPresent()) {
                     ApplyCommand.notStopped(view.plan()).forEach(program()::warn);
                 } else if (out != null) {
@@ -166,7 +168,7 @@ public final class PlanCommand extends ClusterCommand {
                                 .with("aborts", plan.aborts())
                                 .with("leftTemporary", plan.leftTemporary())
                                 .with("abortedValues", view.abortedValues())
-                                .with("warnings", view.warnings()))
+                                .with("warnings", Stream.concat(view.warnings().stream(), dryRun.warnings().stream()).toList()))
                 .with(RolloutNotices.ofDryRun(dryRun).without(plan.aborts()));
     }
 

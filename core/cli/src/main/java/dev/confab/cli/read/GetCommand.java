@@ -15,6 +15,7 @@ import dev.confab.internal.api.message.ValueMessages.ListedNamespace;
 import dev.confab.internal.api.message.ValueMessages.NamespacePage;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.ShellLine;
 import dev.confab.sealing.PublicSealKey;
 import dev.confab.sealing.SealKey;
 import java.util.List;
@@ -95,7 +96,7 @@ public final class GetCommand extends ClusterCommand {
         KeyView found = Optional.of(key)
                 .filter(given -> !given.isEmpty())
                 .flatMap(given -> cluster.find(ApiRequest.inNamespace("GET", "keys", name, given), KeyView.class))
-                .orElseThrow(() -> new RefusedException(name + " has no key " + key));
+                .orElseThrow(() -> new RefusedException(name + " has no key " + key + listAdvice(cluster, name, key)));
         String value = found.sealed() ? program().keyFiles().open(name, key, found.value()) : found.value();
         Map<String, Object> json = Json.copyOf(new KeyView(name, key, value, found.version(), found.revision(), false));
         Optional<String> keyId = found.sealed() ? PublicSealKey.idOf(value) : Optional.empty();
@@ -107,6 +108,14 @@ public final class GetCommand extends ClusterCommand {
         json.putAll(Json.object("sealed", true, "keyId", keyId));
         program().complain(Escapes.line(key + " of " + name + " is sealed " + obstacle(keyId.get())));
         return new Report(ExitCode.REFUSED, "", "", json);
+    }
+
+    private static String listAdvice(ClusterClient cluster, String namespace, String key) {
+        boolean isList = !key.isEmpty()
+                && cluster.list(namespace, key).stream()
+                        .flatMap(list -> list.values().keySet().stream())
+                        .anyMatch(item -> item.contains("["));
+        return isList ? ", but a list of that name; to read it: " + ShellLine.of("confab list get", namespace, key) : "";
     }
 
     private String obstacle(String keyId) {

@@ -41,7 +41,7 @@ public final class Approval {
      * @return a conflict if it would now do something else than was approved
      * @throws RefusedException if it is not approved
      */
-    Written write(ClusterClient cluster, ConfabCommand program, String namespace, ApiRequest write) {
+    public Written write(ClusterClient cluster, ConfabCommand program, String namespace, ApiRequest write) {
         for (int attempt = 1; ; attempt++) {
             Preview preview = Preview.of(cluster, write);
             if (isAsked(preview.differences())) {

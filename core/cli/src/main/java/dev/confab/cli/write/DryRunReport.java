@@ -44,7 +44,8 @@ public final class DryRunReport {
                                 Diff.json(differences),
                                 "refusal",
                                 refusal.map(Failure::message)))
-                .with("", Json.object("plan", dryRun.plan()));
+                .with("", Json.object("plan", dryRun.plan()))
+                .withWarnings(dryRun.warnings());
         return (refusal.isEmpty() && dryRun.mayBeDenied()
                         ? report.with(
                                 "your grants were not checked, so the write may still be denied; confab access whoami lists them\n",

@@ -5,9 +5,11 @@ import dev.confab.cli.Report;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.internal.api.message.WriteMessages.RollbackBody;
+import dev.confab.internal.write.ClientLists;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,6 +25,9 @@ public final class RollbackCommand extends WriteCommand {
 
     @Parameters(index = "1..*", arity = "0..*", paramLabel = "KEY", description = "These keys only.")
     private List<String> keys = List.of();
+
+    @Option(names = "--list", paramLabel = "NAME", description = "That list only, as a whole; may be repeated.")
+    private List<String> lists = List.of();
 
     @Option(names = "--to", required = true, paramLabel = "MOMENT", description = PastMoment.SYNTAX)
     private String moment = "";
@@ -42,8 +47,10 @@ public final class RollbackCommand extends WriteCommand {
         String fixed = PastMoment.fixed(moment);
         // A label is looked up now, since it may be moved while the question waits.
         String to = Objects.toString(cluster.labels(namespace).labels().get(fixed), fixed);
+        lists.forEach(list -> cluster.requireList(namespace, list));
+        List<String> named = Stream.concat(keys.stream(), lists.stream().map(ClientLists::whole)).toList();
         ApiRequest write = request("POST", "rollbacks", namespace)
-                .withBody(new RollbackBody(to, keys.isEmpty() ? Optional.empty() : Optional.of(keys), isWithRules));
+                .withBody(new RollbackBody(to, named.isEmpty() ? Optional.empty() : Optional.of(named), isWithRules));
         return isPreview
                 ? DryRunReport.of(cluster.dryRun(write))
                 : report(cluster, approval.write(cluster, program(), namespace, write));

@@ -1,0 +1,128 @@
+package dev.confab.cli.list;
+
+import dev.confab.cli.DurationConverter;
+import dev.confab.cli.PastMoment;
+import dev.confab.cli.RefusedException;
+import dev.confab.cli.Report;
+import dev.confab.cli.TextInput;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.rollout.RolloutOptions;
+import dev.confab.cli.sealing.SealedOption;
+import dev.confab.cli.write.WriteCommand;
+import dev.confab.format.ConfigFile;
+import dev.confab.format.FormatLimits;
+import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
+import dev.confab.internal.api.message.WriteMessages.ChangeBody;
+import dev.confab.internal.api.message.WriteMessages.TransactionBody;
+import dev.confab.internal.write.ClientLists;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "put",
+        description = "Replaces a list as one change: now or later, for ever or for a time, or as a rollout.",
+        footer = {
+            "",
+            "Examples:",
+            "  confab list put prod/acme/orders hosts a.example b.example --for 30m",
+            "  confab list put prod/acme/gateway routes --file gateway.yml --steps 1,50%%"
+        })
+final class ListPutCommand extends WriteCommand {
+
+    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    private String namespace = "";
+
+    @Parameters(index = "1", paramLabel = "NAME")
+    private String name = "";
+
+    @Parameters(index = "2..*", arity = "0..*", paramLabel = "ITEM")
+    private List<String> items = List.of();
+
+    @Option(names = "--file", paramLabel = "FILE", description = "Take the list of that name from a configuration file.")
+    private @Nullable Path file;
+
+    @Option(names = "--empty", description = "Make it a list without items.")
+    private boolean isEmpty;
+
+    @Option(
+            names = "--for",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "Bring back the list before it after that time.")
+    private @Nullable Duration expiresAfter;
+
+    @Option(names = "--at", paramLabel = "TIME", description = "Let it take effect at that time.")
+    private @Nullable String effectiveAt;
+
+    @Option(names = "--steps", split = ",", paramLabel = "STEP", description = "Start a rollout instead.")
+    private @Nullable List<String> steps;
+
+    @Mixin
+    private RolloutOptions options = new RolloutOptions();
+
+    @Mixin
+    private SealedOption sealed = new SealedOption();
+
+    @Override
+    protected void prepare() {
+        if (Stream.of(!items.isEmpty(), file != null, isEmpty).filter(isGiven -> isGiven).count() != 1) {
+            throw new IllegalArgumentException("one of items, --file and --empty must be given");
+        } else if (steps == null && options.isAnyGiven()) {
+            throw new IllegalArgumentException(
+                    "--observe, --requests, --label and --paused are for a rollout, so they need --steps");
+        } else if (steps != null && (expiresAfter != null || effectiveAt != null)) {
+            throw new IllegalArgumentException("a rollout starts now and stays; leave out --steps, or --for and --at");
+        } else if (effectiveAt != null && wait.isGiven()) {
+            throw new IllegalArgumentException(
+                    "--wait cannot wait for a list that takes effect later; leave out --wait or --at");
+        }
+    }
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        sealed.check(cluster, namespace);
+        cluster.requireList(namespace, name);
+        Map<String, String> values = file == null ? ClientLists.flattened(name, items) : read(file);
+        SealedOption.warnOfSealedTexts(program(), cluster, namespace, values);
+        Map<String, @Nullable String> changes = new TreeMap<>(cluster.sealIfNeeded(namespace, values, false).checked(false));
+        changes.put(ClientLists.whole(name), null);
+        if (steps != null) {
+            Map<String, CandidatesBody> candidates = Map.of(namespace, new CandidatesBody(changes));
+            return startRollout(cluster, options.addTo(request("POST", "rollouts"), candidates, steps));
+        }
+        List<ChangeBody> body = new ArrayList<>();
+        changes.forEach((key, value) -> body.add(new ChangeBody(
+                namespace,
+                key,
+                Optional.ofNullable(value),
+                Optional.ofNullable(value == null ? null : expiresAfter).map(Duration::toString),
+                value == null)));
+        Optional<String> time = Optional.ofNullable(effectiveAt).map(PastMoment::instant).map(Instant::toString);
+        ApiRequest write = request("POST", "transactions").withBody(new TransactionBody(List.of(), body, false, time));
+        return report(cluster, cluster.write(write, List.of(namespace)));
+    }
+
+    private Map<String, String> read(Path from) {
+        byte[] bytes = TextInput.bytes(from, program().console().in());
+        Map<String, String> values = new TreeMap<>(
+                ConfigFile.parse(from.toString(), bytes, TextInput.format(from, null), FormatLimits.DEFAULTS));
+        values.keySet().removeIf(key -> !ClientLists.isIn(name, key));
+        if (values.isEmpty()) {
+            throw new RefusedException(from + " has no list " + name + "; nothing was written");
+        }
+        return values;
+    }
+}

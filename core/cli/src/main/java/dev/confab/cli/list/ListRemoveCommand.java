@@ -1,0 +1,56 @@
+package dev.confab.cli.list;
+
+import dev.confab.cli.PastMoment;
+import dev.confab.cli.Report;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.write.Approval;
+import dev.confab.cli.write.WriteCommand;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "remove",
+        description = "Removes a list, or one item of it without leaving a gap.",
+        footer = {"", "Example:", "  confab list remove prod/acme/orders hosts --item 0"})
+final class ListRemoveCommand extends WriteCommand {
+
+    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    private String namespace = "";
+
+    @Parameters(index = "1", paramLabel = "NAME")
+    private String name = "";
+
+    @Option(names = "--item", paramLabel = "INDEX", description = "Only that item, from 0; the later ones move up.")
+    private @Nullable Integer item;
+
+    @Option(names = "--at", paramLabel = "TIME", description = "Remove the list at that time.")
+    private @Nullable String effectiveAt;
+
+    @Mixin
+    private Approval approval = new Approval();
+
+    @Override
+    protected void prepare() {
+        if (effectiveAt != null && (item != null || wait.isGiven())) {
+            throw new IllegalArgumentException("--at is for a whole list and cannot be waited for; leave out --item and --wait");
+        }
+    }
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        cluster.requireList(namespace, name);
+        if (item == null) {
+            ApiRequest write = request("DELETE", "lists", namespace).withText("name", name);
+            return report(cluster, effectiveAt == null
+                    ? approval.write(cluster, program(), namespace, write)
+                    : cluster.write(write.withText("effectiveAt", PastMoment.instant(effectiveAt).toString()), List.of(namespace)));
+        }
+        ApiRequest write = request("POST", "renumberings", namespace).withText("name", name).with("without", item);
+        return report(cluster, cluster.write(write, List.of(namespace)));
+    }
+}
