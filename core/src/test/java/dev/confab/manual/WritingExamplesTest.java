@@ -3,6 +3,7 @@ package dev.confab.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.Confab;
+import dev.confab.ConfigList;
 import dev.confab.ConfigMap;
 import dev.confab.Difference;
 import dev.confab.DryRun;
@@ -13,6 +14,7 @@ import dev.confab.model.VersionedValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
@@ -41,6 +43,15 @@ final class WritingExamplesTest {
         orders.as("alice").because("INC-1").put("limit", "5").join();
 
         assertThat(orders.get("limit")).contains("5");
+    }
+
+    @Test
+    void shouldWriteAList() {
+        ConfigList hosts = orders.list("hosts");
+        hosts.put(List.of("a.example", "b.example")).join();
+        hosts.removeItem(0).join(); // b.example moves up
+
+        assertThat(orders.get("hosts[0]")).contains("b.example");
     }
 
     @Test
