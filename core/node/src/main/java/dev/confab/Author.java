@@ -10,6 +10,7 @@ import dev.confab.model.Limit;
 import dev.confab.model.Outcome;
 import dev.confab.model.Pending;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,11 @@ public final class Author {
             public Author forCall(Author author, String reason, @Nullable Duration deadline, boolean usesKeys) {
                 WriteContext context = author.context.because(reason).forCall(usesKeys);
                 return new Author(deadline == null ? context : context.within(deadline));
+            }
+
+            @Override
+            public void arrange(Transaction transaction, String namespace, List<String> keys) {
+                transaction.arrange(namespace, keys);
             }
 
             @Override

@@ -14,6 +14,7 @@ import dev.confab.internal.replica.Layers;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.EntryTable;
+import dev.confab.internal.state.KeyOrder;
 import dev.confab.internal.state.NameRules;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.Operation;
@@ -220,7 +221,8 @@ public final class ConfigMap extends ConfigView {
 
     /**
      * Writes a file of properties, YAML or JSON into this namespace as one commit. A list gets a key for each element, {@code servers[0]};
-     * {@code setting("servers", ValueType.listOf(String.class), List.of())} reads it as a whole.
+     * {@code setting("servers", ValueType.listOf(String.class), List.of())} reads it as a whole. Maps of settings and
+     * of Spring, and {@link #export}, have the keys in the order of the file.
      *
      * @param profiles the active profiles: documents for others are left out
      * @return a future of what changed, by the commit itself
@@ -241,7 +243,10 @@ public final class ConfigMap extends ConfigView {
         return importValues(read(file, mode, limits, profiles), mode);
     }
 
-    /** Writes those values into this namespace as one commit; see {@link #importFile}. To replace all by none empties it. */
+    /**
+     * Writes those values into this namespace as one commit; see {@link #importFile}. To replace all by none empties it. A map with an
+     * order of its own, such as a {@code LinkedHashMap}, counts as a file; a {@code HashMap} or {@code TreeMap} leaves the order as it is.
+     */
     public CompletableFuture<ImportResult> importValues(Map<String, String> values, ImportMode mode) {
         NamespaceImport imported = new NamespaceImport(node, name, mode, values);
         return node.calls()
@@ -281,9 +286,12 @@ public final class ConfigMap extends ConfigView {
         return context.dryRun(new NamespaceImport(node, name, mode, values).dryRunCommand());
     }
 
-    /** All keys and their stable values as the text of a file, in that format; reading it again gives the same map. Sealed values stay sealed. */
+    /**
+     * All keys and their stable values as the text of a file, in that format; reading it again gives the same map. They
+     * are in the order of the imported file, or else sorted. Sealed values stay sealed.
+     */
     public String export(ConfigFormat format) {
-        return format.render(stable().toMap());
+        return format.renderInOrder(KeyOrder.values(stable(), name));
     }
 
     /**
@@ -447,11 +455,11 @@ public final class ConfigMap extends ConfigView {
     }
 
     /** As stored, without candidates: what writes compare with, and replace. */
-    private Namespace stable() {
+    private State stable() {
         if (bound != null) {
             requireYoungerThan(bound);
         }
-        return node.reads().stableState().namespace(name);
+        return node.reads().stableState();
     }
 
     private void requireYoungerThan(Duration ageMax) {

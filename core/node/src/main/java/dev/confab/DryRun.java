@@ -95,7 +95,9 @@ public record DryRun(
         SortedMap<String, Map<String, String>> news = new TreeMap<>();
         for (Change change : dryRunEvaluation.changes()) {
             String namespace = change.namespace();
-            if (SystemNamespaces.isPending(namespace) || SystemNamespaces.isNote(namespace)) {
+            if (SystemNamespaces.isPending(namespace)
+                    || SystemNamespaces.isNote(namespace)
+                    || SystemNamespaces.isOrder(namespace)) {
                 continue; // what is kept beside the change itself, values for later among it
             }
             Map<String, String> old = olds.computeIfAbsent(namespace, name -> new HashMap<>());

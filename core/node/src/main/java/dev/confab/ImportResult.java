@@ -6,6 +6,7 @@ import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Tokens;
+import dev.confab.internal.state.seal.SealedText;
 import dev.confab.model.Outcome;
 import dev.confab.model.Token;
 import java.util.List;
@@ -51,10 +52,13 @@ public record ImportResult(Outcome outcome, Optional<Difference> difference, Tok
             boolean isNew = recent.replaced(i).isEmpty();
             change.value()
                     .ifPresentOrElse(
-                            value -> (isNew ? added : changed)
-                                    .put(change.key(), values.getOrDefault(change.key(), value)),
+                            value -> (isNew ? added : changed).put(change.key(), asGiven(change.key(), value, values)),
                             () -> removed.add(change.key()));
         }
         return new Difference(added, changed, removed);
+    }
+
+    private static String asGiven(String key, String stored, Map<String, String> values) {
+        return SealedText.isSealed(stored) ? values.getOrDefault(key, stored) : stored;
     }
 }

@@ -4,6 +4,8 @@ import dev.confab.internal.directory.ConfigDirectory;
 import dev.confab.internal.directory.NamespaceFiles;
 import dev.confab.internal.replica.Bundle;
 import dev.confab.internal.settings.BeanRejections;
+import dev.confab.internal.state.KeyOrder;
+import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.SealedText;
 import dev.confab.internal.text.Log;
@@ -12,9 +14,11 @@ import dev.confab.schema.Rule;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -41,9 +45,8 @@ record InitialValues(Map<String, Map<String, String>> values, Map<String, List<R
                             + "; name the root directory, in which a file such as prod/orders.yml holds the namespace prod/orders");
         }
         Map<String, Map<String, String>> values = new TreeMap<>();
-        Bundle.file(path)
-                .read(Limit.STORE_BYTES.byDefault())
-                .forEachNamespace((name, namespace) -> values.put(name, namespace.toMap()));
+        State bundle = Bundle.file(path).read(Limit.STORE_BYTES.byDefault());
+        bundle.namespaceNames().forEach(name -> values.put(name, KeyOrder.values(bundle, name)));
         values.keySet().removeIf(SystemNamespaces::isReserved);
         return withoutSealed(values, Map.of());
     }
@@ -62,7 +65,8 @@ record InitialValues(Map<String, Map<String, String>> values, Map<String, List<R
     private static InitialValues withoutSealed(Map<String, Map<String, String>> all, Map<String, List<Rule>> rules) {
         InitialValues initial = new InitialValues(new TreeMap<>(), rules, new HashSet<>());
         all.forEach((namespace, values) -> {
-            Map<String, String> plain = new TreeMap<>(values);
+            Map<String, String> plain =
+                    values instanceof SortedMap ? new TreeMap<>(values) : new LinkedHashMap<>(values);
             if (plain.values().removeIf(SealedText::isSealed)) {
                 initial.incomplete.add(namespace);
                 LOG.warn(

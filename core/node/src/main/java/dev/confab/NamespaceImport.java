@@ -7,8 +7,10 @@ import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.OrderWrites;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.WholeList;
 import dev.confab.internal.write.Encryption;
 import dev.confab.internal.write.Requester;
@@ -17,10 +19,10 @@ import dev.confab.model.ImportMode;
 import dev.confab.model.NoQuorumException;
 import dev.confab.model.Outcome;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -32,8 +34,11 @@ import java.util.regex.Pattern;
 /**
  * Values that are written into a namespace together. What a merge removes depends on what is there, so this node reads it first; if the
  * namespace has changed before the write is decided, it tries again. Immutable.
+ *
+ * @param order the keys in the order of their file; none if they have no order
  */
-record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String, String> values) {
+record NamespaceImport(
+        Node node, String namespace, ImportMode mode, SortedMap<String, String> values, List<String> order) {
 
     /** How often a merge reads its namespace: again if somebody wrote to it meanwhile. */
     static final int LOOKS_MAX = 100;
@@ -43,9 +48,8 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
 
     private static final Pattern QUOTING_PART = Pattern.compile("(?s), found.*");
 
-    NamespaceImport {
-        Objects.requireNonNull(mode, "mode");
-        values = Collections.unmodifiableMap(new TreeMap<>(values));
+    NamespaceImport(Node node, String namespace, ImportMode mode, Map<String, String> values) {
+        this(node, namespace, Objects.requireNonNull(mode, "mode"), new TreeMap<>(values), OrderWrites.keysOf(values));
     }
 
     /** Reads a file for that namespace; throws as {@link ConfigMap#importFile} does. */
@@ -85,14 +89,16 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
     }
 
     private Command.Assign command(int looks) {
-        if (mode == ImportMode.REPLACE) {
-            return Command.Assign.of(namespace, mode, values);
-        }
         State state = node.replica().state();
-        Command.Assign merge = merge(namespace, state.namespace(namespace), values, looks);
-        return merge.conditions().isEmpty() && state.settings().version() >= Rules.LISTS
-                ? new Command.Assign(List.of(), List.of(WholeList.marked(merge.assignments().get(0))))
-                : merge;
+        Command.Assign ofValues = mode == ImportMode.REPLACE
+                ? new Command.Assign(List.of(), List.of(new Assignment(namespace, mode, new TreeMap<>(values))))
+                : merge(namespace, state.namespace(namespace), values, looks);
+        Assignment assignment = ofValues.assignments().get(0);
+        boolean mayRace = mode == ImportMode.MERGE
+                && ofValues.conditions().isEmpty()
+                && state.settings().version() >= Rules.LISTS;
+        return new Command.Assign(
+                ofValues.conditions(), OrderWrites.with(state, mayRace ? WholeList.marked(assignment) : assignment, order));
     }
 
     static Command.Assign merge(String namespace, Namespace present, Map<String, String> values, int looks) {
@@ -111,10 +117,10 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
         // What a merge removes is right only for the state that this node has, which may be older than the revision.
         long seen = isMerge ? Math.min(revision, present.revision()) : revision;
         return new Command.Assign(
-                List.of(new Condition.Unchanged(namespace, seen)),
-                isMerge
-                        ? List.of(Assignment.merge(namespace, present, values))
-                        : Command.Assign.of(namespace, mode, values).assignments());
+                List.of(
+                        new Condition.Unchanged(namespace, seen),
+                        new Condition.Unchanged(SystemNamespaces.order(namespace), revision)),
+                command(1).assignments());
     }
 
     CompletableFuture<Outcome> write(WriteContext context) {

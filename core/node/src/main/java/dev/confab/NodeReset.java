@@ -3,6 +3,8 @@ package dev.confab;
 import dev.confab.internal.directory.SchemaFile;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.OrderWrites;
+import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
@@ -14,7 +16,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 
@@ -77,13 +78,13 @@ record NodeReset(Confab confab, WriteContext writes, InitialValues initial) {
         return writes.node().replica().state().namespaceNames();
     }
 
-    /** Few commits, so that no bean sees a required key missing in between. A namespace stays together with its schema. */
+    /** Few commits, so that no bean sees a required key missing in between. A namespace stays together with its schema and its order. */
     private static Collection<List<Assignment>> batches(List<Assignment> assignments) {
         long namespacesMax = Limit.TRANSACTION_CHANGES.byDefault() / 2;
         Map<String, Long> numbers = new HashMap<>();
         Map<Long, List<Assignment>> batches = new TreeMap<>();
         for (Assignment each : assignments) {
-            String namespace = Objects.requireNonNullElse(SystemNamespaces.ruledBy(each.namespace()), each.namespace());
+            String namespace = SystemNamespaces.subject(each.namespace());
             Long number = numbers.computeIfAbsent(namespace, any -> numbers.size() / namespacesMax);
             batches.computeIfAbsent(number, any -> new ArrayList<>()).add(each);
         }
@@ -99,9 +100,15 @@ record NodeReset(Confab confab, WriteContext writes, InitialValues initial) {
                 wanted.put(SystemNamespaces.schema(namespace), SchemaFile.texts(rules, Map.of()));
             }
         });
-        return wanted.entrySet().stream()
-                .map(each -> new Assignment(each.getKey(), ImportMode.REPLACE, new TreeMap<>(each.getValue())))
-                .toList();
+        State state = writes.node().replica().state();
+        List<Assignment> assignments = new ArrayList<>();
+        wanted.forEach((namespace, values) -> {
+            assignments.add(new Assignment(namespace, ImportMode.REPLACE, new TreeMap<>(values)));
+            if (!SystemNamespaces.isReserved(namespace)) {
+                assignments.add(OrderWrites.storing(state, namespace, OrderWrites.keysOf(values)));
+            }
+        });
+        return assignments;
     }
 
     /** The record of a file source would keep the next test from publishing the same files. */

@@ -7,6 +7,8 @@ import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.ListKeys;
+import dev.confab.internal.state.OrderRecords;
+import dev.confab.internal.state.OrderWrites;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.write.Encryption;
@@ -59,7 +61,7 @@ public final class Rollback {
         this.context = context;
     }
 
-    /** Rolls back that namespace as a whole: keys that it did not have then are removed. */
+    /** Rolls back that namespace as a whole: keys that it did not have then are removed, and the others get the order that they had. */
     public Rollback namespace(String name) {
         ConfigView.requireNamespace(name);
         parts.put(name, Set.of());
@@ -194,9 +196,20 @@ public final class Rollback {
             if (!SystemNamespaces.isReserved(name)) {
                 notes.put(name, new RollbackNote(then.revision(), keys).text());
             }
+            if (keys == 0 && !SystemNamespaces.isReserved(name)) {
+                addOrder(name, then.revision(), conditions, assignments);
+            }
         });
         assignments.add(new Assignment(SystemNamespaces.ROLLBACKS, ImportMode.MERGE, notes));
         return new Command.Assign(conditions, assignments);
+    }
+
+    private void addOrder(String name, long revision, List<Condition> conditions, List<Assignment> assignments) {
+        State present = node.replica().state();
+        assignments.add(OrderWrites.restoring(name, node.history().orderAt(present, name, revision)));
+        if (unchangedSince >= 0 && OrderRecords.of(present, name).revision() > revision) {
+            conditions.add(new Condition.Unchanged(SystemNamespaces.order(name), unchangedSince));
+        }
     }
 
     private Assignment assignment(String name, PastView then) {

@@ -1,14 +1,20 @@
 package dev.confab;
 
+import dev.confab.history.Comparison;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.ListKeys;
+import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.OrderWrites;
+import dev.confab.internal.state.Rules;
+import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.WholeList;
 import dev.confab.model.Condition;
 import dev.confab.model.Outcome;
 import dev.confab.model.Pending;
+import dev.confab.model.RulesUpgradeRequiredException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -166,6 +172,25 @@ public final class Transaction {
     public CompletableFuture<Outcome> commit() {
         Command command = command();
         return node.calls().answer(() -> context.write(command));
+    }
+
+    /** Writes the records that differ from the present ones, so these must still be there. */
+    void arrange(String namespace, List<String> keys) {
+        State state = node.replica().state();
+        if (state.settings().version() < Rules.ORDER) {
+            throw new RulesUpgradeRequiredException(Rules.ORDER, state.settings().version());
+        }
+        OrderWrites.arranging(state, namespace, keys).ifPresent(order -> {
+            Namespace present = state.namespace(order.namespace());
+            conditions.add(new Condition.Unchanged(order.namespace(), present.revision()));
+            Comparison.of("", present.toMap(), "", order.values()).keys().forEach(name -> {
+                String lines = order.values().get(name);
+                operations.add(
+                        lines == null
+                                ? new Operation.Remove(order.namespace(), name)
+                                : new Operation.Put(order.namespace(), name, lines));
+            });
+        });
     }
 
     private Command command() {

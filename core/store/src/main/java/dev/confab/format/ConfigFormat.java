@@ -44,7 +44,7 @@ public enum ConfigFormat {
         }
 
         @Override
-        String write(SortedMap<String, String> map) {
+        String write(Map<String, String> map) {
             return PropertiesWriter.write(map);
         }
     },
@@ -57,7 +57,7 @@ public enum ConfigFormat {
         }
 
         @Override
-        String write(SortedMap<String, String> map) {
+        String write(Map<String, String> map) {
             return YamlWriter.write(Unflattener.nest(map));
         }
     },
@@ -70,7 +70,7 @@ public enum ConfigFormat {
         }
 
         @Override
-        String write(SortedMap<String, String> map) {
+        String write(Map<String, String> map) {
             return Json.indented(Unflattener.nest(map).toMap());
         }
     };
@@ -141,13 +141,21 @@ public enum ConfigFormat {
      *     that would change what is read back ({@code spring.config.activate.*}, {@code spring.profiles})
      */
     public String render(Map<String, String> map) {
+        return renderInOrder(new TreeMap<>(map));
+    }
+
+    /**
+     * As {@link #render}, but reading it gives the keys in the order of {@code map}. In YAML and JSON a key stays flat if other keys stand
+     * between it and its siblings. A {@code SortedMap} in natural order is written as by {@link #render}.
+     */
+    public String renderInOrder(Map<String, String> map) {
         map.forEach(ConfigFormat::checkEntry);
-        return write(new TreeMap<>(map));
+        return write(map);
     }
 
     abstract List<Document> documents(SourceText source);
 
-    abstract String write(SortedMap<String, String> map);
+    abstract String write(Map<String, String> map);
 
     private List<Document> read(SourceText source) {
         try {

@@ -3,10 +3,12 @@ package dev.confab.internal.frontend;
 import dev.confab.Author;
 import dev.confab.DryRun;
 import dev.confab.Rollout;
+import dev.confab.Transaction;
 import dev.confab.internal.access.ApiAccess;
 import dev.confab.internal.state.Command;
 import dev.confab.model.Outcome;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,9 @@ public interface AuthorAccess {
     DryRun dryRun(Author author, Command.Assign command);
 
     CompletableFuture<Outcome> write(Author author, Command.Assign command);
+
+    /** Lets the transaction give the keys of that namespace this order, which may name keys that come later. */
+    void arrange(Transaction transaction, String namespace, List<String> keys);
 
     /** Says that the rollout brings the values of files. */
     void markAsFromPlan(Rollout rollout);

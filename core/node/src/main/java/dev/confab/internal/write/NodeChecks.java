@@ -12,6 +12,7 @@ import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.state.ListChecks;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.OrderWrites;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
@@ -82,7 +83,8 @@ public final class NodeChecks {
         int rules = state.settings().version();
         Command command;
         try {
-            command = rules < Rules.LISTS ? OlderListWrites.completed(state, asked) : asked;
+            Command readable = OrderWrites.forRules(state, asked);
+            command = rules < Rules.LISTS ? OlderListWrites.completed(state, readable) : readable;
         } catch (RulesUpgradeRequiredException e) {
             return Look.failed(e);
         }

@@ -6,6 +6,7 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Tombstone;
@@ -56,11 +57,22 @@ public final class Warnings {
     public static List<String> of(State after, Command command) {
         List<String> warnings = new ArrayList<>();
         namedKeys(after, command).forEach((namespace, keys) -> warnings.addAll(ofLists(after, command, namespace, keys)));
+        warnings.addAll(ofOrders(after, command));
         if (warnings.size() <= WARNINGS_MAX) {
             return List.copyOf(warnings);
         }
         String more = "and " + (warnings.size() - WARNINGS_MAX) + " more; confab status names all broken lists";
         return Stream.concat(warnings.stream().limit(WARNINGS_MAX), Stream.of(more))
+                .toList();
+    }
+
+    private static List<String> ofOrders(State after, Command command) {
+        return Edits.assignments(command).stream()
+                .filter(each -> after.settings().version() < Rules.ORDER
+                        && SystemNamespaces.isOrder(each.namespace())
+                        && !each.values().isEmpty())
+                .map(each -> "the order of the keys of " + SystemNamespaces.subject(each.namespace())
+                        + " is not stored, so they are sorted; import them again after confab upgrade-rules")
                 .toList();
     }
 

@@ -19,6 +19,10 @@ record KeySegment(String name, int index) implements Comparable<KeySegment> {
     private static final Comparator<KeySegment> ORDER =
             Comparator.comparingInt(KeySegment::index).thenComparing(KeySegment::name);
 
+    static KeySegment named(String name) {
+        return new KeySegment(name, INDEX_NONE);
+    }
+
     /** The steps of {@code key}, if joining them gives {@code key} again. */
     static Optional<List<KeySegment>> path(String key) {
         List<KeySegment> path = new ArrayList<>();
@@ -46,7 +50,7 @@ record KeySegment(String name, int index) implements Comparable<KeySegment> {
         }
         boolean hasDot = !matcher.group("dot").isEmpty();
         // A blank name would vanish when it is joined with what follows.
-        return hasDot == isFirst || name.isBlank() ? Optional.empty() : Optional.of(new KeySegment(name, INDEX_NONE));
+        return hasDot == isFirst || name.isBlank() ? Optional.empty() : Optional.of(named(name));
     }
 
     boolean isIndex() {

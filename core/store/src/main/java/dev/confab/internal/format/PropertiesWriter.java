@@ -1,7 +1,7 @@
 package dev.confab.internal.format;
 
 import dev.confab.internal.text.Escapes;
-import java.util.SortedMap;
+import java.util.Map;
 
 /**
  * Writes properties in ASCII, with escapes for the rest: Java and Spring Boot read such files as ISO-8859-1, others as UTF-8.
@@ -10,7 +10,7 @@ public final class PropertiesWriter {
 
     private PropertiesWriter() {}
 
-    public static String write(SortedMap<String, String> map) {
+    public static String write(Map<String, String> map) {
         StringBuilder out = new StringBuilder();
         map.forEach((key, value) -> {
             appendKey(out, key);

@@ -1,81 +1,105 @@
 package dev.confab.internal.format;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Undoes what {@link Flattener} does: flat keys become maps within maps, and lists where the indices are dense. What cannot nest
- * keeps a flat name in the nearest map that can hold it: {@code a} beside {@code a.b}, a list with gaps, a key of another shape.
+ * keeps a flat name in the nearest map that can hold it: {@code a} beside {@code a.b}, a list with gaps, a key of another shape,
+ * a key that is apart from its siblings.
  */
 public final class Unflattener {
 
-    /** The keys under one prefix: its own value, if it has one, and what follows. */
-    private static final class Branch {
-
-        private @Nullable String value;
-        private final SortedMap<KeySegment, Branch> children = new TreeMap<>();
+    /** A key, and its steps: one if it cannot nest. */
+    private record Entry(String key, List<KeySegment> path, boolean nests) {
+        static Entry of(String key) {
+            return KeySegment.path(key)
+                    .map(path -> new Entry(key, path, true))
+                    .orElseGet(() -> new Entry(key, List.of(KeySegment.named(key)), false));
+        }
     }
 
-    private Unflattener() {}
+    /** Neighbouring keys with one prefix: the key that is that prefix, or those that go on. */
+    private record Branch(
+            KeySegment segment, String prefix, @Nullable String value, List<Branch> children) {}
 
-    public static Mapping nest(SortedMap<String, String> map) {
-        Branch root = new Branch();
-        Map<String, Tree> entries = new LinkedHashMap<>();
-        map.forEach((key, value) -> {
-            Optional<List<KeySegment>> path = KeySegment.path(key);
-            if (path.isPresent()) {
-                Branch branch = root;
-                for (KeySegment segment : path.get()) {
-                    branch = branch.children.computeIfAbsent(segment, any -> new Branch());
-                }
-                branch.value = value;
-            } else {
-                entries.put(key, new Scalar(value, Position.START));
+    private static final Comparator<Entry> SORTED = Comparator.comparing(Entry::nests)
+            .thenComparing(entry -> entry.path().toArray(KeySegment[]::new), Arrays::compare);
+
+    private final Map<String, String> values;
+
+    private Unflattener(Map<String, String> values) {
+        this.values = values;
+    }
+
+    /** Keeps the order of the map. A naturally sorted one is sorted step by step instead, so that all siblings meet. */
+    public static Mapping nest(Map<String, String> map) {
+        List<Entry> entries = new ArrayList<>();
+        map.keySet().forEach(key -> entries.add(Entry.of(key)));
+        if (map instanceof SortedMap<String, String> sorted && sorted.comparator() == null) {
+            entries.sort(SORTED);
+        }
+        List<Branch> roots = new ArrayList<>();
+        entries.forEach(entry -> add(roots, entry, map.get(entry.key())));
+        return new Unflattener(map).mapping(roots);
+    }
+
+    private static void add(List<Branch> roots, Entry entry, @Nullable String value) {
+        List<Branch> siblings = roots;
+        String prefix = "";
+        for (int step = 0; step < entry.path().size(); step++) {
+            KeySegment segment = entry.path().get(step);
+            prefix = step == 0 ? segment.name() : prefix + segment.suffix();
+            boolean isLeaf = step == entry.path().size() - 1;
+            Branch last = siblings.isEmpty() ? null : siblings.get(siblings.size() - 1);
+            if (isLeaf || last == null || last.value() != null || !last.segment().equals(segment)) {
+                last = new Branch(segment, prefix, isLeaf ? value : null, new ArrayList<>());
+                siblings.add(last);
             }
-        });
-        root.children.forEach((segment, branch) -> put(entries, segment.name(), branch));
+            siblings = last.children();
+        }
+    }
+
+    private Mapping mapping(List<Branch> branches) {
+        Map<String, Tree> entries = new LinkedHashMap<>();
+        branches.forEach(branch -> put(entries, branch.segment().name(), branch));
         return new Mapping(entries, Position.START);
     }
 
-    private static void put(Map<String, Tree> entries, String name, Branch branch) {
-        Optional<Tree> tree = tree(branch);
+    private void put(Map<String, Tree> entries, String name, Branch branch) {
+        Optional<Tree> tree = entries.containsKey(name) ? Optional.empty() : tree(branch);
         if (tree.isPresent()) {
             entries.put(name, tree.get());
-            return;
+        } else {
+            branch.children().forEach(child -> put(entries, name + child.segment().suffix(), child));
         }
-        if (branch.value != null) {
-            entries.put(name, new Scalar(branch.value, Position.START));
-        }
-        branch.children.forEach((segment, child) -> put(entries, name + segment.suffix(), child));
     }
 
-    /** The branch as one tree; empty if it has both a value and children, names beside indices, or a list with gaps. */
-    private static Optional<Tree> tree(Branch branch) {
-        if (branch.children.isEmpty()) {
-            return Optional.of(new Scalar(String.valueOf(branch.value), Position.START));
+    /** The branch as one tree; empty if its prefix has a value too, or it has names beside indices, or a list with gaps. */
+    private Optional<Tree> tree(Branch branch) {
+        if (branch.value() != null) {
+            return Optional.of(new Scalar(branch.value(), Position.START));
         }
-        if (branch.value != null) {
+        if (values.containsKey(branch.prefix())) {
             return Optional.empty();
         }
-        if (branch.children.keySet().stream().noneMatch(KeySegment::isIndex)) {
-            Map<String, Tree> entries = new LinkedHashMap<>();
-            branch.children.forEach((segment, child) -> put(entries, segment.name(), child));
-            return Optional.of(new Mapping(entries, Position.START));
-        }
-        return sequence(branch);
+        return branch.children().stream().noneMatch(child -> child.segment().isIndex())
+                ? Optional.of(mapping(branch.children()))
+                : sequence(branch);
     }
 
-    private static Optional<Tree> sequence(Branch branch) {
+    private Optional<Tree> sequence(Branch branch) {
         List<Tree> elements = new ArrayList<>();
-        for (Map.Entry<KeySegment, Branch> child : branch.children.entrySet()) {
-            Optional<Tree> element = tree(child.getValue());
-            if (element.isEmpty() || child.getKey().index() != elements.size()) {
+        for (Branch child : branch.children()) {
+            Optional<Tree> element = tree(child);
+            if (element.isEmpty() || child.segment().index() != elements.size()) {
                 return Optional.empty();
             }
             elements.add(element.get());

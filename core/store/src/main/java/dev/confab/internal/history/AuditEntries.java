@@ -15,9 +15,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the entries of the audit, in which a change of a system namespace is named as what it is. */
@@ -41,11 +44,28 @@ final class AuditEntries {
             Change change = commit.changes().get(i);
             Optional<String> before =
                     Optional.ofNullable(commitRecord.replaced().get(i)).map(VersionedValue::value);
-            if (!SystemNamespaces.isQuotaUse(change.namespace())) {
+            if (isShown(change.namespace())) {
                 changes.add(change(change.namespace(), change.key(), before, change.value()));
             }
         }
+        addReorderings(commit, changes);
         return of(commit.revision(), commit.time(), commit.cause(), null, changes);
+    }
+
+    /** Whether the audit lists the changes of that namespace one by one. */
+    static boolean isShown(String namespace) {
+        return !SystemNamespaces.isQuotaUse(namespace) && !SystemNamespaces.isOrder(namespace);
+    }
+
+    /** A namespace of which only the order changes is named once, or nothing would say what the commit did. */
+    private static void addReorderings(Commit commit, List<AuditChange> changes) {
+        Set<String> named = changes.stream().map(AuditChange::namespace).collect(Collectors.toCollection(HashSet::new));
+        for (Change change : commit.changes()) {
+            String subject = SystemNamespaces.subject(change.namespace());
+            if (SystemNamespaces.isOrder(change.namespace()) && named.add(subject)) {
+                changes.add(new AuditChange("order", subject, "", Optional.empty(), Optional.of("changed")));
+            }
+        }
     }
 
     static AuditEntry of(

@@ -18,6 +18,8 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.CompactionRevisions;
 import dev.confab.internal.state.Decision;
+import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.OrderRecords;
 import dev.confab.internal.state.Request;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
@@ -343,6 +345,18 @@ public final class History implements ReplicaObserver, AutoCloseable {
     public Map<String, PastView> at(Map<String, Long> revisions) {
         historyStore.copyLabelled();
         return reads.at(revisions);
+    }
+
+    /** The {@link OrderRecords} of that namespace at that revision. None if they are gone, as for a label from before the first order. */
+    public Map<String, String> orderAt(State present, String namespace, long revision) {
+        Namespace records = OrderRecords.of(present, namespace);
+        try {
+            return records.revision() <= revision
+                    ? records.toMap()
+                    : at(SystemNamespaces.order(namespace), revision).toMap();
+        } catch (HistoryGoneException e) {
+            return Map.of();
+        }
     }
 
     /** The revision at which that namespace was at that moment, by the log's time. */

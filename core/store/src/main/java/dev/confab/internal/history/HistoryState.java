@@ -38,7 +38,7 @@ final class HistoryState {
         this.node = node;
         this.index = new HistoryIndex(options, isOnDisk);
         this.labelSnapshots = new LabelSnapshots(
-                node, options.bytesMax(), namespace -> latest().census().tenantOf(namespace));
+                node, options.bytesMax(), name -> latest().census().tenantOf(SystemNamespaces.subject(name)));
         this.latest = initial;
         beginAtLatest();
     }

@@ -6,6 +6,7 @@ import dev.confab.internal.history.StoredLabelSnapshots.Copy;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.OrderRecords;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.text.Log;
@@ -60,10 +61,7 @@ final class LabelSnapshots {
     void follow(Commit commit, State after, HistoryIndex index) {
         Set<String> relabelled = new TreeSet<>();
         for (Change change : commit.changes()) {
-            String labelled = SystemNamespaces.labelled(change.namespace());
-            if (labelled != null) {
-                relabelled.add(labelled);
-            }
+            relabelled.addAll(copied(change.namespace(), after));
         }
         relabelled.forEach(namespace -> follow(namespace, after, index));
     }
@@ -80,18 +78,25 @@ final class LabelSnapshots {
     /** Wants a copy for each label that has none, as after a restore. */
     void followAll(State after, HistoryIndex index) {
         for (String name : after.namespaceNames()) {
-            String labelled = SystemNamespaces.labelled(name);
-            if (labelled != null) {
-                follow(labelled, after, index);
-            }
+            copied(name, after).forEach(labelled -> follow(labelled, after, index));
         }
+    }
+
+    /** The namespaces that are copied for the labels in that one: the values, and their order if they ever had one. */
+    private static List<String> copied(String name, State state) {
+        String labelled = SystemNamespaces.labelled(name);
+        if (labelled == null) {
+            return List.of();
+        }
+        return OrderRecords.of(state, labelled).revision() == 0
+                ? List.of(labelled)
+                : List.of(labelled, SystemNamespaces.order(labelled));
     }
 
     List<Place> missing(State state) {
         List<Place> missing = new ArrayList<>();
         for (String name : state.namespaceNames()) {
-            String labelled = SystemNamespaces.labelled(name);
-            if (labelled != null) {
+            for (String labelled : copied(name, state)) {
                 labels(labelled, state).keySet().stream()
                         .filter(revision -> !copies.of(labelled).containsKey(revision))
                         .forEach(revision -> missing.add(new Place(labelled, revision)));
@@ -125,7 +130,8 @@ final class LabelSnapshots {
     /** By labelled revision, the revision at which it was labelled. */
     private static Map<Long, Long> labels(String namespace, State state) {
         Map<Long, Long> labels = new TreeMap<>();
-        state.namespace(SystemNamespaces.labels(namespace)).forEach((name, value) -> put(labels, value));
+        String owner = SystemNamespaces.isOrder(namespace) ? SystemNamespaces.subject(namespace) : namespace;
+        state.namespace(SystemNamespaces.labels(owner)).forEach((name, value) -> put(labels, value));
         return labels;
     }
 

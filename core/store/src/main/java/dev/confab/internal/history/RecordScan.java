@@ -5,7 +5,6 @@ import dev.confab.history.AuditEntry;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.state.Commit;
-import dev.confab.internal.state.SystemNamespaces;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +44,7 @@ final class RecordScan {
         try {
             Commit commit = CommitRecord.scan(
                     WireReader.of(first, body.length()), WireReader.of(second, body.length()), (change, before) -> {
-                        if (!SystemNamespaces.isQuotaUse(change.namespace())) {
+                        if (AuditEntries.isShown(change.namespace())) {
                             action.accept(
                                     AuditEntries.change(change.namespace(), change.key(), before, change.value()));
                         }

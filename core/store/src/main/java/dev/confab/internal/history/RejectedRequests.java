@@ -84,7 +84,7 @@ final class RejectedRequests {
     }
 
     private static void add(List<AuditChange> changes, String namespace, String key) {
-        if (changes.size() < CHANGES_MAX) {
+        if (changes.size() < CHANGES_MAX && !SystemNamespaces.isOrder(namespace)) {
             changes.add(AuditEntries.change(
                     cut(namespace, TEXT_CHARS_MAX), cut(key, TEXT_CHARS_MAX), Optional.empty(), Optional.empty()));
         }

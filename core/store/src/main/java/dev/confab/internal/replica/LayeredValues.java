@@ -2,7 +2,9 @@ package dev.confab.internal.replica;
 
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.KeyGroups;
+import dev.confab.internal.state.KeyOrder;
 import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.OrderRecords;
 import dev.confab.internal.state.PersistentMap;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.Candidates;
@@ -18,8 +20,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +40,12 @@ public final class LayeredValues {
     private final Namespace values;
     private final PersistentMap<String> respelled;
 
-    /** Computed on first use, as the next; racy on purpose, for every value it can have is right. */
+    /** Computed on first use, as the next two; racy on purpose, for every value it can have is right. */
     private @Nullable LayeredValues stable;
 
     private volatile @Nullable Map<Candidates, LayeredValues> forRequests;
+
+    private @Nullable List<Namespace> orders;
 
     /** What is other where some keys of the layers have changed; null for a key that does not count any more. */
     private record Changes(Map<String, @Nullable VersionedValue> values, Map<String, @Nullable String> respelled) {
@@ -135,6 +141,43 @@ public final class LayeredValues {
     /** What counts, by key. */
     public Namespace values() {
         return values;
+    }
+
+    /** The {@link OrderRecords} of the namespaces. The lists of two states are equal unless an order may differ. */
+    public List<Namespace> orders() {
+        List<Namespace> known = orders;
+        if (known == null) {
+            known = List.copyOf(namespaces().stream()
+                    .map(name -> OrderRecords.of(state, name))
+                    .toList());
+            orders = known;
+        }
+        return known;
+    }
+
+    /** Whether a layer has an order. */
+    public boolean isOrdered() {
+        return orders().stream().anyMatch(records -> records.size() > 0);
+    }
+
+    /** Returns keys that count as Spring Boot lists those of several files: the highest layer first, each in its order. Without any order, as given. */
+    public List<String> inOrder(List<String> keys) {
+        if (!isOrdered()) {
+            return keys;
+        }
+        List<String> ordered = new ArrayList<>(keys.size());
+        keys.stream()
+                .collect(Collectors.groupingBy(this::layerOf, TreeMap::new, Collectors.toList()))
+                .forEach((layer, own) -> {
+                    int at = layer - layers.overrides().size();
+                    ordered.addAll((at < 0 ? KeyOrder.NONE : orders().get(at).keyOrder()).sort(own));
+                });
+        return ordered;
+    }
+
+    /** All keys that count, {@linkplain #inOrder in order} or else sorted. */
+    public List<String> keysInOrder() {
+        return isOrdered() ? inOrder(values.values().keys()) : values.values().sortedKeys();
     }
 
     /** The text that counts for that key, also where a higher layer spells it otherwise; null where no layer has it. */

@@ -9,6 +9,7 @@ import dev.confab.settings.Reading;
 import dev.confab.settings.Rejection;
 import dev.confab.settings.Setting;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,6 +41,7 @@ final class Binding<T> extends SettingUpdater<T> {
     private final Set<SettingUpdater<?>> waking = ConcurrentHashMap.newKeySet();
     private volatile boolean isGood; // whether its last value is one that was agreed on as a whole, and so stays
     private volatile @Nullable Map<String, String> texts; // of which its value was made; null if that failed
+    private volatile @Nullable Object reordered;
     private volatile @Nullable String secret;
     private volatile @Nullable Supplier<RuntimeException> unreadable;
 
@@ -112,6 +114,11 @@ final class Binding<T> extends SettingUpdater<T> {
     @Nullable
     String secret() {
         return secret;
+    }
+
+    /** Whether that value was made because its keys changed places, which the {@code equals} of a map does not notice. */
+    boolean isReordered(Object value) {
+        return value == reordered;
     }
 
     SettingDefinition<T> recipe() {
@@ -314,12 +321,17 @@ final class Binding<T> extends SettingUpdater<T> {
         ResolvedValue<T> own = resolution.variant(0);
         resolution.secret().ifPresent(found -> secret = found);
         unreadable = own.unreadable();
+        boolean isReordered = hasOnlyAnotherOrder(own.texts());
         Optional<Reading<T>> made = reading(own)
-                .map(reading ->
-                        isUnchangedByRollout(resolution) ? new Reading<>(last().value(), reading.origin()) : reading);
+                .map(reading -> isUnchangedByRollout(resolution) && !isReordered
+                        ? new Reading<>(last().value(), reading.origin())
+                        : reading);
         SettingValue<T> next = made.map(reading -> SettingValue.of(reading, resolution.forNode()))
                 .orElseGet(() -> lastGood(resolution.forNode()));
         if (made.isPresent()) {
+            if (isReordered) {
+                reordered = next.value();
+            }
             isGood = own.isWhole() && own.attempt() instanceof Resolution.Made<T>;
             if (own.secret() != null) {
                 warnOfRewrittenSecrets(own.texts());
@@ -334,6 +346,11 @@ final class Binding<T> extends SettingUpdater<T> {
         } else if (own.unreadable() == null || first.isDone()) { // else its creation throws
             hub.refused().rejected(this, resolution.refused());
         }
+    }
+
+    private boolean hasOnlyAnotherOrder(Map<String, String> now) {
+        Map<String, String> before = texts;
+        return before != null && before.equals(now) && !List.copyOf(before.keySet()).equals(List.copyOf(now.keySet()));
     }
 
     /** A generated password may look like a placeholder by chance, and nobody sees what became of it. */
@@ -369,6 +386,7 @@ final class Binding<T> extends SettingUpdater<T> {
         if (present == null
                 || present.hasCandidates()
                 || next.hasCandidates()
+                || isReordered(next.value())
                 || !next.origin().equals(present.origin())
                 || !SafeEquality.areEqual(next.value(), present.value())) {
             show(next);

@@ -109,7 +109,7 @@ final class ComponentTexts {
                 : found.stream().filter(one -> KeyNames.isWithin(one, entry)).toList();
     }
 
-    /** The keys below that one, sorted. */
+    /** The keys below that one, as {@link KeyTexts#below} orders them. */
     Collection<String> below(String key) {
         Collection<String> found = texts.below(key);
         return entry.isEmpty()

@@ -7,9 +7,11 @@ import dev.confab.model.VersionedValue;
 import dev.confab.settings.Origin;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,7 @@ final class EffectiveTexts implements KeyTexts {
     private final Set<String> prefixes = new LinkedHashSet<>();
     private final Set<String> aliases = new HashSet<>();
     private final Set<String> used = new LinkedHashSet<>();
-    private final Map<String, String> read = new HashMap<>();
+    private final Map<String, String> read = new LinkedHashMap<>();
     private final Set<String> answered = new HashSet<>();
     private final Map<String, Integer> layersOfLists = new HashMap<>();
     private final SecretReads secrets;
@@ -72,7 +74,7 @@ final class EffectiveTexts implements KeyTexts {
             present.values().keysLike(uniform + ".").values().forEach(found::addAll);
             present.values().keysLike(uniform + "[").values().forEach(found::addAll);
         }
-        return counting(found);
+        return present.inOrder(counting(found));
     }
 
     @Override
@@ -127,9 +129,10 @@ final class EffectiveTexts implements KeyTexts {
         }
     }
 
-    /** The texts that were read so far, by key. */
+    /** The texts that were read so far, by key, in that order. */
     Map<String, String> read() {
-        return Map.copyOf(read);
+        // Each setting keeps this, and most have one key.
+        return read.size() <= 1 ? Map.copyOf(read) : Collections.unmodifiableMap(new LinkedHashMap<>(read));
     }
 
     /** What was asked for so far. */

@@ -10,7 +10,7 @@ interface KeyTexts {
     /** Returns the keys that mean that one: more than one where a layer has it in several spellings. */
     List<String> spellings(String key);
 
-    /** Returns the keys below that one, sorted; all for an empty one. */
+    /** Returns the keys below that one, in the order of their files or else sorted; all for an empty one. */
     Collection<String> below(String key);
 
     /**

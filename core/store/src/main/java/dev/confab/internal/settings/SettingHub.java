@@ -6,6 +6,7 @@ import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.LayeredViews;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.Seals;
 import dev.confab.internal.text.Log;
 import dev.confab.settings.Rejection;
@@ -222,7 +223,7 @@ public final class SettingHub implements LayeredViews.Observer {
 
     @Override
     public void onApplied(LayeredView view, Commit commit, LayeredView.Step step) {
-        if (isNewlySealed(step)) {
+        if (isNewlySealed(step) || (commit.touches(SystemNamespaces::isOrder) && isReordered(step))) {
             changed(bindingIndex.in(view), commit.revision(), commit.revision());
         } else if (!step.touched().isEmpty()) { // what a higher layer hides counts where that is at fault
             changed(bindingIndex.in(view, step.touched()), commit.revision(), commit.revision());
@@ -238,7 +239,12 @@ public final class SettingHub implements LayeredViews.Observer {
     /** Whoever waits for the commit that admitted this node waits for them too, and that may be an earlier one. */
     @Override
     public void onCandidates(LayeredView view, LayeredView.Step step) {
-        changed(bindingIndex.in(view, step.touched()), 0, step.after().state().revision());
+        Set<Binding<?>> bindings = isReordered(step) ? bindingIndex.in(view) : bindingIndex.in(view, step.touched());
+        changed(bindings, 0, step.after().state().revision());
+    }
+
+    private static boolean isReordered(LayeredView.Step step) {
+        return !step.before().orders().equals(step.after().orders());
     }
 
     /** Values become secrets without changing. */

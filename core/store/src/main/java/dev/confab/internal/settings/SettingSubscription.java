@@ -78,7 +78,8 @@ final class SettingSubscription<T> implements Subscription {
         SettingValue<T> before = heard;
         SettingValue<T> now = updater.current();
         heard = now;
-        if (!isClosed && !SafeEquality.areEqual(before.value(), now.value())) {
+        boolean isReordered = before.value() != now.value() && updater.binding().isReordered(now.value());
+        if (!isClosed && (isReordered || !SafeEquality.areEqual(before.value(), now.value()))) {
             long start = nanoTime.getAsLong();
             try {
                 listener.onChange(before.value(), now.value());

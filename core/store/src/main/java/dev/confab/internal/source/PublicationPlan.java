@@ -3,6 +3,7 @@ package dev.confab.internal.source;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.OrderWrites;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.Condition;
@@ -81,17 +82,19 @@ final class PublicationPlan {
         for (String name : changed.keySet()) {
             FileEntry entry = entries.get(name);
             Namespace present = state.namespace(entry.namespace());
-            Optional<Assignment> assignment = assignment(name, entry, present, disk);
-            if (assignment.isEmpty()) {
+            Optional<Map<String, String>> values = publishable(name, entry, disk);
+            if (values.isEmpty()) {
                 return Optional.empty();
             }
-            assignments.add(assignment.get());
+            Assignment assignment = assignment(name, entry, present, values.get());
+            assignments.addAll(OrderWrites.with(state, assignment, OrderWrites.keysOf(values.get())));
             if (entry.mode() == ImportMode.MERGE) {
                 conditions.add(new Condition.Unchanged(entry.namespace(), present.revision()));
             }
         }
         List<String> gone = gone(publicationRecord);
-        assignments.addAll(emptied(publicationRecord, gone, followed));
+        emptied(publicationRecord, gone, followed)
+                .forEach(empty -> assignments.addAll(OrderWrites.with(state, empty, List.of())));
         assignments.add(record(record, publicationRecord.followedBy(texts, git, node)));
         long reasonBytes = state.settings().limits().max(Limit.REASON_BYTES);
         conditions.add(new Condition.Unchanged(record, publicationRecord.revision()));
@@ -139,18 +142,15 @@ final class PublicationPlan {
         }
     }
 
-    private Optional<Assignment> assignment(String name, FileEntry entry, Namespace present, WatchedFiles disk)
+    private Optional<Map<String, String>> publishable(String name, FileEntry entry, WatchedFiles disk)
             throws SourceException {
         Optional<Map<String, String>> values = values(name, entry, disk);
-        if (values.isEmpty()) {
-            return Optional.empty();
-        }
-        if (values.get().isEmpty() && !options.content().isEmptyAllowed()) {
+        if (values.isPresent() && values.get().isEmpty() && !options.content().isEmptyAllowed()) {
             throw new SourceException(
                     SourceProblem.Kind.EMPTY,
                     name + " must have a key, has none; nothing was published, say allowEmpty() if that is meant");
         }
-        return Optional.of(assignment(name, entry, present, values.get()));
+        return values;
     }
 
     private static Assignment assignment(String name, FileEntry entry, Namespace present, Map<String, String> values)

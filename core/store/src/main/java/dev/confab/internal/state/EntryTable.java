@@ -98,10 +98,16 @@ public final class EntryTable {
         }
     }
 
-    /** Returns the keys in their natural order. */
-    public List<String> sortedKeys() {
+    /** Returns the keys in no particular order. */
+    public List<String> keys() {
         List<String> keys = new ArrayList<>(size);
         forEachKey(keys::add);
+        return keys;
+    }
+
+    /** Returns the keys in their natural order. */
+    public List<String> sortedKeys() {
+        List<String> keys = keys();
         keys.sort(null);
         return keys;
     }

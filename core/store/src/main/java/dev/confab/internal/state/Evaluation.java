@@ -265,6 +265,9 @@ final class Evaluation {
         if (before.settings().version() < Rules.TENANTS && settings.version() >= Rules.TENANTS) {
             planted.addAll(PlantedRecords.removalsForTenants(before));
         }
+        if (before.settings().version() < Rules.ORDER && settings.version() >= Rules.ORDER) {
+            planted.addAll(PlantedRecords.removalsForOrder(before));
+        }
         return committed(before.head().epoch(), planted, settings);
     }
 
@@ -341,8 +344,7 @@ final class Evaluation {
     private Applied assign(Command.Assign assign) {
         Decision refused = conditionsFail(assign.conditions());
         if (refused == null) {
-            refused =
-                    limits.check(Limit.TRANSACTION_CHANGES, assign.assignments().size(), "the list of namespaces");
+            refused = limits.assignmentsTooMany(assign.assignments());
         }
         if (refused != null) {
             return Applied.of(refused);

@@ -34,6 +34,17 @@ final class LimitChecks {
         return refused;
     }
 
+    /** Orders are counted by themselves, so that they do not halve the number of files in a command. */
+    @Nullable
+    Decision assignmentsTooMany(List<Assignment> assignments) {
+        boolean hasOrders = before.settings().version() >= Rules.ORDER;
+        long orders = assignments.stream()
+                .filter(each -> hasOrders && SystemNamespaces.isOrder(each.namespace()))
+                .count();
+        long count = Math.max(orders, assignments.size() - orders);
+        return check(Limit.TRANSACTION_CHANGES, count, "the list of namespaces");
+    }
+
     @Nullable
     Decision transactionTooLarge(List<Operation> operations) {
         long bytes = 0;

@@ -7,8 +7,10 @@ import dev.confab.model.VersionedValue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -40,6 +42,9 @@ public final class Namespace {
 
     /** What these values say as rules; racy on purpose, for every value it can have is right. */
     private @Nullable Schema schema;
+
+    /** What they say as an order; racy likewise. */
+    private @Nullable KeyOrder keyOrder;
 
     public Namespace(
             EntryTable values, PersistentMap<Tombstone> tombstones, long versionFloor, long bytes, long revision) {
@@ -114,6 +119,13 @@ public final class Namespace {
         return map;
     }
 
+    /** Returns a copy of those keys, which must exist, and their values, in that order. */
+    public Map<String, String> toMap(List<String> keys) {
+        Map<String, String> map = new LinkedHashMap<>();
+        keys.forEach(key -> map.put(key, Objects.requireNonNull(value(key))));
+        return map;
+    }
+
     /** Returns a sorted copy of the keys. */
     public SortedSet<String> keys() {
         return new TreeSet<>(values.sortedKeys());
@@ -185,6 +197,16 @@ public final class Namespace {
         if (read == null) {
             read = size() == 0 ? Schema.NONE : Schema.read(toMap());
             schema = read;
+        }
+        return read;
+    }
+
+    /** Returns the order that these values are, in a namespace of {@link SystemNamespaces#order}. Read by the first call. */
+    public KeyOrder keyOrder() {
+        KeyOrder read = keyOrder;
+        if (read == null) {
+            read = size() == 0 ? KeyOrder.NONE : OrderRecords.decode(this);
+            keyOrder = read;
         }
         return read;
     }

@@ -3,6 +3,7 @@ package dev.confab.internal.state;
 import dev.confab.internal.state.access.Grants;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * What the upgrade to {@link Rules#GRANTS} removes. Before it any member could write reserved namespaces, and so plant a grant or a seal,
@@ -40,8 +41,17 @@ final class PlantedRecords {
 
     /** What the upgrade to {@link Rules#TENANTS} removes: it too can only have been planted before there were grants. */
     static List<Change> removalsForTenants(State state) {
+        return removals(state, name -> SystemNamespaces.isOfTenants(name) || SystemNamespaces.isRolloutNotes(name));
+    }
+
+    /** What the upgrade to {@link Rules#ORDER} removes, for the same reason. */
+    static List<Change> removalsForOrder(State state) {
+        return removals(state, SystemNamespaces::isOrder);
+    }
+
+    private static List<Change> removals(State state, Predicate<String> namespace) {
         return state.namespaceNames().stream()
-                .filter(name -> SystemNamespaces.isOfTenants(name) || SystemNamespaces.isRolloutNotes(name))
+                .filter(namespace)
                 .flatMap(name -> state.namespace(name).keys().stream().map(key -> state.change(name, key, null)))
                 .toList();
     }

@@ -170,14 +170,16 @@ public final class State {
     }
 
     /**
-     * Returns the applications' values and their seals outside of any history: with the empty head, and each with version 0 and revision 0, as no commit
+     * Returns the applications' values, their order and their seals outside of any history: with the empty head, and each with version 0 and revision 0, as no commit
      * wrote it. So any real state is later, and a compare-and-set by what was read here finds a key that is new or fails.
      */
     public State withoutHistory() {
         PersistentMap.Edit<Namespace> bare = PersistentMap.<Namespace>empty().edit();
         namespaces.forEach((name, namespace) -> {
             boolean isSeal = SystemNamespaces.isSealRecord(name) && !seals().isEmpty();
-            if (namespace.size() > 0 && (isSeal || !SystemNamespaces.isReserved(name))) {
+            boolean isOrder =
+                    SystemNamespaces.isOrder(name) && OrderRecords.of(this, SystemNamespaces.subject(name)).size() > 0;
+            if (namespace.size() > 0 && (isSeal || isOrder || !SystemNamespaces.isReserved(name))) {
                 bare.put(name, namespace.withoutHistory());
             }
         });

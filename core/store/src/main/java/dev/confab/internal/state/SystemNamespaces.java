@@ -30,6 +30,7 @@ public final class SystemNamespaces {
     private static final String LABELS = PREFIX + "labels/";
     private static final String SCHEMAS = PREFIX + "schemas/";
     private static final String SOURCES = PREFIX + "sources/";
+    private static final String ORDER = PREFIX + "order/";
     private static final String EXPIRY = PREFIX + "expiry/";
 
     /** Where the changes are that take effect later: id to {@link Pending.Scheduled}. */
@@ -134,6 +135,15 @@ public final class SystemNamespaces {
     /** Where it stands what was published last out of the files of the source of that name: file to checksum. */
     public static String source(String name) {
         return SOURCES + name;
+    }
+
+    /** Holds the order of the keys of that namespace; see {@link OrderRecords}. */
+    public static String order(String namespace) {
+        return ORDER + namespace;
+    }
+
+    public static boolean isOrder(String namespace) {
+        return namespace.startsWith(ORDER);
     }
 
     /** Where the temporary values of that namespace are: the key to what is to come back. */

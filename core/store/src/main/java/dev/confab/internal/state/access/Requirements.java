@@ -85,7 +85,7 @@ public final class Requirements {
             }
             String subject = SystemNamespaces.subject(namespace);
             switch (reserved) {
-                case LABELS, EXPIRY -> all.add(new InNamespace(subject, Right.WRITE));
+                case LABELS, EXPIRY, ORDER -> all.add(new InNamespace(subject, Right.WRITE));
                 case SCHEMAS -> all.add(new InNamespace(subject, Right.SCHEMA));
                 case SCHEDULED -> cancelled.add(operation.key());
                 case GRANTS, EXACT_READS -> all.add(new Admin(subject));
@@ -142,6 +142,8 @@ public final class Requirements {
                 all.add(new InNamespace(namespace, Right.WRITE));
             } else if (reserved == ReservedNamespace.SCHEMAS) {
                 all.add(new InNamespace(SystemNamespaces.subject(namespace), Right.SCHEMA));
+            } else if (reserved == ReservedNamespace.ORDER) {
+                all.add(new InNamespace(SystemNamespaces.subject(namespace), Right.WRITE));
             } else if (reserved == ReservedNamespace.ROLLBACKS && assignment.mode() == ImportMode.MERGE) {
                 all.addAll(writing(assignment.values().keySet()));
             } else if (reserved == ReservedNamespace.SOURCES && ++sources == 1) { // a publication has one record
@@ -198,6 +200,7 @@ public final class Requirements {
                 .filter(reserved -> reserved.isOpenTo(command))
                 .filter(reserved ->
                         state.settings().version() >= Rules.TENANTS || !SystemNamespaces.isOfTenants(namespace))
+                .filter(reserved -> state.settings().version() >= Rules.ORDER || reserved != ReservedNamespace.ORDER)
                 .orElse(null);
     }
 

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 enum ReservedNamespace {
     LABELS(SystemNamespaces.labels(""), CommandKind.UPDATE),
     SCHEMAS(SystemNamespaces.schema(""), CommandKind.UPDATE, CommandKind.ASSIGN),
+    ORDER(SystemNamespaces.order(""), CommandKind.UPDATE, CommandKind.ASSIGN),
     ROLLBACKS(SystemNamespaces.ROLLBACKS, CommandKind.ASSIGN),
     SOURCES(SystemNamespaces.source(""), CommandKind.ASSIGN),
     SCHEDULED(SystemNamespaces.SCHEDULED, CommandKind.UPDATE, CommandKind.SCHEDULE),

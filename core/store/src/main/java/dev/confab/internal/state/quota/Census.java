@@ -6,6 +6,7 @@ import dev.confab.internal.state.Change;
 import dev.confab.internal.state.NameRules;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.PersistentMap;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.access.Grants;
@@ -79,7 +80,7 @@ public final class Census {
         return quotas;
     }
 
-    /** How many namespaces have had keys, and have none now or only notes on rollouts. */
+    /** How many namespaces have had keys, and have none now or only notes on rollouts or an order. */
     public long emptied() {
         return emptied;
     }
@@ -126,7 +127,9 @@ public final class Census {
         if (namespace.revision() == 0) {
             return;
         }
-        boolean counts = namespace.size() > 0 && !SystemNamespaces.isRolloutNotes(name); // nobody can remove notes
+        // Nobody can remove notes, and an order is a part of its namespace.
+        boolean isOrder = state.settings().version() >= Rules.ORDER && SystemNamespaces.isOrder(name);
+        boolean counts = namespace.size() > 0 && !SystemNamespaces.isRolloutNotes(name) && !isOrder;
         emptied += counts ? 0 : sign;
         if (quotas.isEmpty() || Subjects.isShared(name)) {
             return;
