@@ -7,7 +7,10 @@ import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.settings.BeanRejections.Failure;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.watch.Delivery;
 import dev.confab.watch.Subscription;
+import dev.confab.watch.Watch;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -94,6 +97,14 @@ public final class ApplicationBeans implements BeanContainer {
     /** The present values of the application's layers. */
     public LayeredValues values() {
         return view.present();
+    }
+
+    /** Calls the action, as a listener of the node, when the order of a layer has changed. */
+    List<Subscription> listenToOrders(Runnable action) {
+        Watch watch = Watch.namespace().mode(Delivery.LATEST);
+        return view.layers().namespaces().stream()
+                .map(name -> node.reads().watches().listen(SystemNamespaces.order(name), watch, event -> action.run()))
+                .toList();
     }
 
     public void setStarted(boolean now) {

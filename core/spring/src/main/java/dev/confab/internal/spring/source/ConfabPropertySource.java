@@ -8,8 +8,9 @@ import dev.confab.internal.text.Log;
 import dev.confab.watch.Delivery;
 import dev.confab.watch.Subscription;
 import dev.confab.watch.Watch;
-import dev.confab.watch.WatchEvent;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -43,31 +44,35 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
 
     private final ApplicationBeans beans;
     private final AtomicReference<@Nullable LayeredValues> start;
-    private final Subscription subscription;
+    private final List<Subscription> subscriptions = new ArrayList<>();
+    private final Object notifying = new Object();
+    private Names notified; // guarded by notifying
     private volatile Names listed;
 
     /** What a thread reads while it is held at one revision. */
     private record Revision(LayeredValues values, Names names) {}
 
-    /** The keys of a namespace. Immutable. */
+    /** The keys of the layers, in their order. Immutable. */
     private static final class Names {
         private final Namespace namespace;
+        private final List<Namespace> orders;
         private final String[] array;
 
         /** Reuses the previous array if it is equal. */
-        Names(Namespace namespace, String[] previous) {
-            String[] now = namespace.keys().toArray(String[]::new);
-            this.namespace = namespace;
+        Names(LayeredValues values, String[] previous) {
+            String[] now = values.keysInOrder().toArray(String[]::new);
+            this.namespace = values.values();
+            this.orders = values.orders();
             this.array = Arrays.equals(previous, now) ? previous : now;
         }
 
         @SuppressWarnings("ReferenceEquality")
         boolean areOf(LayeredValues values) {
-            return namespace == values.values();
+            return namespace == values.values() && orders.equals(values.orders());
         }
 
         Names of(LayeredValues values) {
-            return areOf(values) ? this : new Names(values.values(), array);
+            return areOf(values) ? this : new Names(values, array);
         }
     }
 
@@ -75,8 +80,10 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
         super(NAME, layers);
         this.beans = beans;
         this.start = new AtomicReference<>(beans.values());
-        this.listed = new Names(beans.values().values(), new String[0]);
-        this.subscription = layers.listen(Watch.namespace().mode(Delivery.LATEST), this::onChange);
+        this.listed = new Names(beans.values(), new String[0]);
+        this.notified = listed;
+        subscriptions.add(layers.listen(Watch.namespace().mode(Delivery.LATEST), event -> onChange(event.keys())));
+        subscriptions.addAll(beans.listenToOrders(() -> onChange(Set.of())));
         SecretProperties.warnOfSyntax(beans.values(), Arrays.asList(listed.array));
     }
 
@@ -101,7 +108,7 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
         return getProperty(name) != null;
     }
 
-    /** The same array until a key comes or goes: Spring Boot compares it at each look-up, and maps all names anew if it differs. */
+    /** The same array until a key comes, goes or moves: Spring Boot compares it at each look-up, and maps all names anew if it differs. */
     @Override
     public String[] getPropertyNames() {
         Revision revision = pinned.get();
@@ -160,12 +167,25 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
     /** Ends the calls of listeners. Reads go on. */
     @Override
     public void close() {
-        subscription.close();
+        subscriptions.forEach(Subscription::close);
     }
 
-    private void onChange(WatchEvent event) {
-        Set<String> changed = new TreeSet<>(event.keys());
+    private void onChange(Collection<String> keys) {
+        Set<String> changed = new TreeSet<>(keys);
         SecretProperties.warnOfSyntax(beans.values(), changed);
+        synchronized (notifying) {
+            Names now = presentNames();
+            if (now.array != notified.array) {
+                changed.addAll(Reordering.parents(Arrays.asList(notified.array), Arrays.asList(now.array)));
+            }
+            notified = now;
+            if (!changed.isEmpty()) {
+                notifyListeners(changed);
+            }
+        }
+    }
+
+    private void notifyListeners(Set<String> changed) {
         for (Consumer<Set<String>> listener : listeners) {
             try {
                 listener.accept(changed);

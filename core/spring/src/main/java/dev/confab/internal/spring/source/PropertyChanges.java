@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 public interface PropertyChanges {
 
     /**
-     * Calls that listener with the names of the properties that got another value, a new one or none, in the spelling of the layers. One
+     * Calls that listener with the names of the properties that got another value, a new one or none, in the spelling of the layers,
+     * and of those whose keys changed places. One
      * call at a time, on a thread of the node, until the context is closed; what changes during a call comes in the next. When it is
      * called the property source has the changes already.
      */
