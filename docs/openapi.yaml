@@ -880,9 +880,10 @@ components:
       required: [changes]
       additionalProperties: false
       properties:
+        order: {type: object, additionalProperties: {$ref: '#/components/schemas/Texts'}, description: 'By namespace, all keys in their new order. Not with effectiveAt.'}
         changes:
           type: array
-          minItems: 1
+          description: Empty only with an order.
           items:
             type: object
             required: [namespace, key]
@@ -902,7 +903,7 @@ components:
         onlyIfChanged: {type: boolean, description: Makes no commit if all values are stored already.}
         effectiveAt: {$ref: '#/components/schemas/Time', description: Schedules the changes.}
     Import: {type: object, additionalProperties: false, required: [values], properties: {
-      values: {type: object, additionalProperties: {$ref: '#/components/schemas/NewValue'}}}}
+      values: {type: object, description: The keys keep the order of these members., additionalProperties: {$ref: '#/components/schemas/NewValue'}}}}
     NewList: {description: Either items or records., type: object, additionalProperties: false, properties: {
       items: {type: array, items: {$ref: '#/components/schemas/NewValue'}},
       records: {type: array, items: {type: object, additionalProperties: {$ref: '#/components/schemas/NewValue'}}, description: 'For each item its keys, such as port or tls.url.'}}}
@@ -971,7 +972,7 @@ components:
       grants: {type: array, items: {$ref: '#/components/schemas/Grant'}}}}
     Head: {type: object, additionalProperties: false, required: [cluster, node, position, revision, valueBytesMax], properties: {
       cluster: {type: string}, node: {type: string}, position: {$ref: '#/components/schemas/Position'}, revision: {$ref: '#/components/schemas/Revision'},
-      leader: {type: string}, valueBytesMax: {type: integer},
+      leader: {type: string}, valueBytesMax: {type: integer}, keepsOrder: {type: boolean, description: Whether the order of keys can be stored.},
       history: {type: boolean, description: 'Whether it has all of it, if asked.'}}}
     Sealing: {type: object, additionalProperties: false, required: [prefixes], properties: {
       prefixes: {type: array, items: {type: object, additionalProperties: false, required: [prefix, keyId, publicKey], properties: {
@@ -980,11 +981,14 @@ components:
       namespace: {type: string}, key: {type: string}, value: {type: string}, version: {type: integer, description: For the conditions of a transaction.},
       revision: {$ref: '#/components/schemas/Revision'}, sealed: {$ref: '#/components/schemas/Sealed'}}}
     Namespace: {type: object, additionalProperties: false, required: [namespace, values], properties: {
-      namespace: {type: string}, sealed: {$ref: '#/components/schemas/Sealed'}, values: {$ref: '#/components/schemas/TextsByName'}}}
+      namespace: {type: string}, sealed: {$ref: '#/components/schemas/Sealed'}, values: {$ref: '#/components/schemas/TextsByName'},
+      ordered: {$ref: '#/components/schemas/Ordered'}}}
+    Ordered: {type: boolean, description: 'Present if the values are in the order of their file, and not sorted.'}
     Namespaces: {type: object, additionalProperties: false, required: [namespaces], properties: {
       next: {type: string, description: Present if there is another page.},
       namespaces: {type: array, items: {type: object, additionalProperties: false, required: [namespace, keys], properties: {
         namespace: {type: string}, keys: {type: integer}, sealed: {$ref: '#/components/schemas/Sealed'}, values: {$ref: '#/components/schemas/TextsByName'},
+        ordered: {$ref: '#/components/schemas/Ordered'},
         rules: {$ref: '#/components/schemas/TextsByName'}}}}}}
     Layers: {type: object, required: [namespace, layers, sealedLayers], properties: {
       namespace: {type: string}, layers: {$ref: '#/components/schemas/Texts', description: The one that wins first.},
@@ -1148,6 +1152,7 @@ components:
       prune: {type: boolean}}}
     Plan: {type: object, additionalProperties: false, required: [plan, leftAlone, schemasLeftAlone, abortedValues, warnings, refusals], properties: {
       plan: {$ref: '#/components/schemas/PlannedWrite'},
+      reordered: {$ref: '#/components/schemas/TextsByName', description: 'By namespace, the first key that moves.'},
       leftAlone: {$ref: '#/components/schemas/Texts'},
       schemasLeftAlone: {$ref: '#/components/schemas/Texts'},
       abortedValues: {$ref: '#/components/schemas/Texts', description: 'Unless it is empty, write the plan only as a rollout.'},
@@ -1161,6 +1166,7 @@ components:
       leftToRollouts: {type: object, additionalProperties: {$ref: '#/components/schemas/Texts'}},
       leftTemporary: {$ref: '#/components/schemas/Texts'}}}
     NamespacePatch: {type: object, additionalProperties: false, properties: {
+      order: {$ref: '#/components/schemas/Texts', description: 'All keys in their new order; none to remove it.'},
       values: {$ref: '#/components/schemas/NewValues'},
       rules: {$ref: '#/components/schemas/NewValues'}}}
     AbortedCandidates: {type: object, additionalProperties: false, required: [rollout, namespace, digests], properties: {
@@ -1231,6 +1237,7 @@ components:
       key: {type: string},
       applications: {$ref: '#/components/schemas/Texts'}}}
     Render: {type: object, additionalProperties: false, required: [format], properties: {
+      order: {$ref: '#/components/schemas/Texts', description: These keys come first.},
       format: {type: string, enum: [properties, yaml, json]},
       changes: {$ref: '#/components/schemas/NewValues'}}}
     Text: {type: object, additionalProperties: false, required: [position, text], properties: {
@@ -1241,6 +1248,8 @@ components:
       before: {type: string},
       after: {type: string}}}
     TextChanges: {type: object, additionalProperties: false, required: [changes], properties: {
+      order: {$ref: '#/components/schemas/Texts', description: 'The keys of the second text, if some came or moved.'},
+      moves: {type: boolean, description: Whether keys of the first text moved.},
       changes: {type: object, additionalProperties: {type: [string, 'null']}}}}
     Activity: {type: object, additionalProperties: false, required: [position, changed], properties: {
       position: {$ref: '#/components/schemas/Position'},

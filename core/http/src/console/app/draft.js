@@ -8,6 +8,8 @@ import { storageKey } from './session.js';
  * @property {string} key
  * @property {string | null} value null to remove the key
  * @property {string} base the position that the user saw; the namespace must not have changed since
+ * @property {string[]} [order] all keys of an edited text; such a change has the empty key
+ * @property {boolean} [moves] whether that order moves keys that exist
  */
 
 /** @type {Shared<Change[]>} */
@@ -45,5 +47,9 @@ export function keepOnlyWorkOf(user) {
 
 /** @param {string} namespace */
 export function draftOf(namespace) {
-    return Object.fromEntries(draft.value.filter((change) => change.namespace === namespace).map((change) => [change.key, change.value]));
+    const own = draft.value.filter((change) => change.namespace === namespace && !change.order);
+    return Object.fromEntries(own.map((change) => [change.key, change.value]));
 }
+
+/** @param {string} namespace */
+export const orderOf = (namespace) => draft.value.find((change) => change.namespace === namespace && change.order);

@@ -31,14 +31,22 @@ function Unsaved({ list }) {
     const refusal = tried.data?.refusal;
     const isOutdated = Problem.is(refusal ? Problem.of(refusal) : tried.error, 'conflict', 'other-epoch');
     const removesForGood = timing.mode === 'temporary' && list.some((change) => change.value === null);
+    const moved = list.filter((change) => change.moves);
+    const movesLater = timing.mode !== 'now' && moved.length > 0;
 
     /** @param {Record<string, string>} fields */
     async function onSubmit({ reason }) {
         if (timing.mode === 'scheduled' && new Date(timing.at) <= new Date()) {
             throw new Error('That time has passed. Choose a later one, or save now.');
         }
+        let position = tried.data?.position;
+        if ((isRollout || timing.mode === 'scheduled') && list.some((change) => change.order)) {
+            // the places of new keys can be stored before the keys exist
+            const body = { ...transaction(list), changes: [] };
+            ({ position } = await send('Written', 'transactions', { query: { because: reason }, body }));
+        }
         const write = isRollout
-            ? { path: 'rollouts', body: rollout(list, timing), ifMatch: tried.data?.position }
+            ? { path: 'rollouts', body: rollout(list, timing), ifMatch: position }
             : { path: 'transactions', body: transaction(list, timing) };
         const saved = await save({ ...write, namespace: list[0].namespace, reason }, report);
         setDraft(draft.value.filter((change) => !list.includes(change)));
@@ -53,14 +61,15 @@ function Unsaved({ list }) {
     }
 
     const drops = list.map((change) =>
-        button(`${change.key} ×`, () => setDraft(list.filter((other) => other !== change)), {
+        button(`${change.key || 'the order'} ×`, () => setDraft(list.filter((other) => other !== change)), {
             class: 'small',
             title: change.namespace,
-            'aria-label': `Take ${change.key} of ${change.namespace} out of the draft`,
+            'aria-label': `Take ${change.key || 'the order'} of ${change.namespace} out of the draft`,
         }),
     );
     return all(
         row(drops),
+        moved.map((change) => note('info', `The keys of ${change.namespace} change their order.`)),
         progress
             ? note('warn', progress)
             : isOutdated
@@ -90,9 +99,10 @@ function Unsaved({ list }) {
                     ),
                 ),
             removesForGood && note('bad', 'A removal cannot be temporary. Take it out of the draft, or save now.'),
+            movesLater && note('bad', 'A change of order is for everybody and for good. Take it out of the draft, or save now.'),
             field('Reason', { name: 'reason', required: true }),
             row(
-                submit('Save', !tried.data?.accepted || removesForGood),
+                submit('Save', !tried.data?.accepted || removesForGood || movesLater),
                 button('Discard the draft', () => confirm('Discard the whole draft?') && setDraft([])),
             ),
         ),
@@ -153,11 +163,14 @@ function TimingFields({ timing, setTiming }) {
 function transaction(list, timing) {
     const expiresAfter = timing?.mode === 'temporary' ? timing.duration : undefined;
     const conditions = new Map(list.map(({ namespace, base }) => [base + namespace, { namespace, unchangedSince: base }]));
+    const values = list.filter((change) => !change.order);
+    const orders = list.flatMap(({ namespace, order }) => (order && timing?.mode !== 'scheduled' ? [[namespace, order]] : []));
     return {
         conditions: [...conditions.values()],
-        changes: list.map(({ namespace, key, value: text }) =>
+        changes: values.map(({ namespace, key, value: text }) =>
             text === null ? { namespace, key, remove: true } : { namespace, key, value: text, expiresAfter },
         ),
+        order: orders.length > 0 ? Object.fromEntries(orders) : undefined,
         effectiveAt: timing?.mode === 'scheduled' ? new Date(timing.at).toISOString() : undefined,
     };
 }

@@ -1,7 +1,7 @@
 // Edits a namespace as text. The node finds what was changed, and only that goes into the draft.
 import { h, useEffect, useState } from '../preact.js';
 import { changes, send, useMissingGrant } from '../api.js';
-import { addToDraft, draftOf } from '../draft.js';
+import { addToDraft, draftOf, orderOf } from '../draft.js';
 import { storageKey } from '../session.js';
 import { Form, all, area, button, go, loaded, muted, note, row, submit } from '../ui.js';
 import { pathTitle } from './tree.js';
@@ -17,7 +17,8 @@ export function TextEditor({ at: { ns, format = 'yaml' } }) {
     useEffect(() => {
         // a text that is being edited does not follow changes
         if (!state.data) {
-            send('Text', 'texts/-', { query: { namespaceName: ns }, body: { format, changes: draftOf(ns) } }).then(
+            const body = { format, changes: draftOf(ns), order: orderOf(ns)?.order };
+            send('Text', 'texts/-', { query: { namespaceName: ns }, body }).then(
                 (data) => setState((old) => (old.data ? old : { data })),
                 (error) => setState({ error }),
             );
@@ -43,6 +44,10 @@ export function TextEditor({ at: { ns, format = 'yaml' } }) {
             body: { format, before: text, after: edited },
         });
         addToDraft(Object.entries(found.changes).map(([key, value]) => ({ namespace: ns, key, value, base: position })));
+        if (found.order) {
+            const moves = found.moves || orderOf(ns)?.moves;
+            addToDraft([{ namespace: ns, key: '', value: '', base: position, order: found.order, moves }]);
+        }
         leave('draft');
     }
 

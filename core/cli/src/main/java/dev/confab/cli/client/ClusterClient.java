@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -271,6 +272,11 @@ public final class ClusterClient implements ClusterReader {
         return seals().keySet();
     }
 
+    @Override
+    public boolean keepsOrder() {
+        return head().keepsOrder();
+    }
+
     /** Whether the namespace has had no key so far. If the user may not read it, the command's own request will say so. */
     public boolean isUnknown(String namespace) {
         Response response = endpoint.send(
@@ -301,9 +307,14 @@ public final class ClusterClient implements ClusterReader {
 
     /** The stored values of a namespace, sorted; none if it is unknown. */
     public NavigableMap<String, String> values(String namespace) {
+        return new TreeMap<>(contents(namespace).values());
+    }
+
+    /** The same in their order, without the rules. */
+    public Contents contents(String namespace) {
         return find(ApiRequest.inNamespace("GET", "namespaces", namespace), NamespaceView.class)
-                .map(answer -> new TreeMap<>(answer.values()))
-                .orElseGet(TreeMap::new);
+                .map(NamespaceView::contents)
+                .orElse(Contents.NONE);
     }
 
     /** Waits for the history from before the node joined, and warns if some of it is missing. */
@@ -352,11 +363,11 @@ public final class ClusterClient implements ClusterReader {
             String namespace, Map<String, ? extends @Nullable String> values, boolean isReplacing) {
         Optional<PublicSealKey> key = member().isPresent() ? Optional.empty() : sealKey(namespace);
         if (key.isEmpty()) {
-            return new Outgoing(withoutNulls(values), Optional.empty());
+            return new Outgoing(withoutNulls(values.keySet(), values), Optional.empty());
         }
         ClientSealing sealing = sealing(namespace);
         return new Outgoing(
-                withoutNulls(sealing.seal(key.get(), values)),
+                withoutNulls(values.keySet(), sealing.seal(key.get(), values)),
                 sealing.refusal(values, isReplacing).map(Problem::of));
     }
 
@@ -369,9 +380,9 @@ public final class ClusterClient implements ClusterReader {
                 program.keyFiles().keys().values());
     }
 
-    private static Map<String, String> withoutNulls(Map<String, ? extends @Nullable String> values) {
-        Map<String, String> kept = new TreeMap<>();
-        values.forEach((key, value) -> kept.compute(key, (same, none) -> value));
+    private static Map<String, String> withoutNulls(Set<String> order, Map<String, ? extends @Nullable String> values) {
+        Map<String, String> kept = new LinkedHashMap<>();
+        order.forEach(key -> kept.computeIfAbsent(key, values::get));
         return kept;
     }
 }

@@ -15,6 +15,7 @@ import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
 import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
+import dev.confab.internal.api.message.WriteMessages.PatchBody;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.api.plan.Safeguards;
 import dev.confab.internal.api.plan.SealedTexts;
@@ -100,13 +101,19 @@ public final class ApplyCommand extends WriteCommand {
 
     /** The dry run checks the conditions before a rollout is aborted, and those on schemas, which a rollout does not have. */
     private Report apply(ClusterClient cluster, List<String> changed) {
-        ApiRequest patch = writeOptions.addTo(PlanFile.patch(plan));
         cluster.sync();
+        if (!plan.equals(plan.withoutOrders()) && !cluster.keepsOrder()) {
+            program().warn("this node cannot store the order of keys, so only values and schemas are written");
+            plan = plan.withoutOrders();
+        }
+        ApiRequest patch = writeOptions.addTo(PlanFile.patch(steps == null ? plan : plan.withoutOrders()));
         Safeguards safeguards = new Safeguards(plan, cluster.rolloutsWithDigests());
         requireCurrent(cluster, safeguards, changed);
         if (steps != null || !plan.aborts().isEmpty() || !plan.leftToRollouts().isEmpty()) {
             requireAccepted(cluster.dryRun(patch));
         }
+        Optional<PatchBody> orders =
+                steps == null ? Optional.empty() : RolloutOrders.ahead(plan, cluster, program()::warn);
         plan.aborts().forEach(id -> abort(cluster, id));
         List<String> abortedValues = safeguards.abortedValues();
         if (steps == null && !isForced && !abortedValues.isEmpty()) {
@@ -124,7 +131,7 @@ public final class ApplyCommand extends WriteCommand {
                                 cluster.send(
                                         patch.withIfKnown("setByAll", wait.isGiven() && changed.isEmpty()),
                                         WriteView.class)))
-                : startRollout(cluster, rollout(steps));
+                : startRollout(cluster, rollout(steps, writeAhead(cluster, orders)));
         return report.with("", Json.object("aborts", plan.aborts().isEmpty() ? null : plan.aborts()));
     }
 
@@ -176,11 +183,18 @@ public final class ApplyCommand extends WriteCommand {
         }
     }
 
-    private ApiRequest rollout(List<String> given) {
+    /** Returns the position after which the namespaces of the plan must not have changed. */
+    private String writeAhead(ClusterClient cluster, Optional<PatchBody> orders) {
+        return orders.map(body -> writeOptions.addTo(PlanFile.patch(plan).withBody(body)))
+                .map(request -> cluster.send(request, WriteView.class).position())
+                .orElse(plan.position());
+    }
+
+    private ApiRequest rollout(List<String> given, String position) {
         Map<String, CandidatesBody> values = new TreeMap<>();
         plan.namespaces()
                 .forEach((namespace, changes) -> values.put(namespace, new CandidatesBody(changes.newValues())));
         return options.addTo(request("POST", "rollouts").withIfKnown("fromPlan", true), values, given)
-                .ifUnchangedSince(plan.position());
+                .ifUnchangedSince(position);
     }
 }

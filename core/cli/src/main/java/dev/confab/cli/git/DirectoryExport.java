@@ -126,7 +126,7 @@ final class DirectoryExport {
                             + (format == ConfigFormat.YAML
                                     ? "yml"
                                     : format.name().toLowerCase(Locale.ROOT)),
-                    format.render(values));
+                    format.renderInOrder(values));
             return;
         }
         String other = Stream.of(ConfigFormat.values())
@@ -151,7 +151,8 @@ final class DirectoryExport {
                     "",
                     values,
                     "",
-                    ConfigFile.parse("its file", format.render(values).getBytes(UTF_8), format, FormatLimits.DEFAULTS));
+                    ConfigFile.parse(
+                            "its file", format.renderInOrder(values).getBytes(UTF_8), format, FormatLimits.DEFAULTS));
             return lost.isEmpty()
                     ? Optional.empty()
                     : Optional.of(String.join(", ", lost.keys()) + " would be read back differently");

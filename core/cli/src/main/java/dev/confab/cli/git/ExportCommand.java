@@ -82,7 +82,7 @@ public final class ExportCommand extends ClusterCommand {
         String name = String.valueOf(namespace);
         NamespaceView found = cluster.find(ApiRequest.inNamespace("GET", "namespaces", name), NamespaceView.class)
                 .orElseThrow(() -> new RefusedException(unknown(name) + "; nothing was exported"));
-        Map<String, String> values = found.values();
+        Map<String, String> values = found.contents().values();
         if (values.isEmpty()) {
             program().warn("all keys of " + name + " were removed, so the export is empty");
         }
@@ -100,10 +100,10 @@ public final class ExportCommand extends ClusterCommand {
     private Report export(String name, Map<String, String> values) {
         if (file == null) {
             return Report.done(
-                    Objects.requireNonNullElse(format, ConfigFormat.PROPERTIES).render(values),
+                    Objects.requireNonNullElse(format, ConfigFormat.PROPERTIES).renderInOrder(values),
                     Json.object("namespace", name, "values", values));
         }
-        ConfigFile.replace(file, ConfigFormat.of(file).render(values).getBytes(UTF_8));
+        ConfigFile.replace(file, ConfigFormat.of(file).renderInOrder(values).getBytes(UTF_8));
         return Report.done(
                 values.size() + " keys are in " + file + "\n",
                 Json.object("namespace", name, "file", file.toString(), "keys", values.size()));

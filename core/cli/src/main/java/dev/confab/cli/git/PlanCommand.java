@@ -24,11 +24,13 @@ import dev.confab.internal.directory.ConfigDirectory;
 import dev.confab.internal.directory.NamespaceFiles;
 import dev.confab.internal.directory.SchemaFile;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.text.Escapes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -138,7 +140,10 @@ public final class PlanCommand extends ClusterCommand {
         Optional<String> refusal = dryRun.refusal().map(Problem::read).map(Failure::text);
         List<Diff> differences =
                 Diff.all(dryRun.differences()).stream().map(Preview::titled).toList();
-        int keys = Diff.keys(differences);
+        int keys = Diff.keys(differences) + view.reordered().size();
+        String moves = view.reordered().entrySet().stream()
+                .map(each -> Escapes.line("order of " + each.getKey() + ": " + each.getValue()) + "\n")
+                .collect(Collectors.joining());
         boolean differs = keys > 0
                 || refusal.isPresent()
                 || !plan.leftToRollouts().isEmpty()
@@ -155,7 +160,7 @@ public final class PlanCommand extends ClusterCommand {
                 StatusReport.lines("the files no longer have its values, so apply aborts rollout ", plan.aborts()));
         return new Report(
                         refusal.isPresent() || (isChecking && differs) ? ExitCode.REFUSED : ExitCode.DONE,
-                        Diff.text(differences) + (refusal.isEmpty() ? summary : ""),
+                        Diff.text(differences) + moves + (refusal.isEmpty() ? summary : ""),
                         notes + refusal.map(text -> text + "\n").orElse(""),
                         Json.object()
                                 .with("accepted", refusal.isEmpty())
@@ -168,7 +173,8 @@ public final class PlanCommand extends ClusterCommand {
                                 .with("aborts", plan.aborts())
                                 .with("leftTemporary", plan.leftTemporary())
                                 .with("abortedValues", view.abortedValues())
-                                .with("warnings", Stream.concat(view.warnings().stream(), dryRun.warnings().stream()).toList()))
+                                .with("warnings", Stream.concat(view.warnings().stream(), dryRun.warnings().stream()).toList())
+                                .with("reordered", view.reordered()))
                 .with(RolloutNotices.ofDryRun(dryRun).without(plan.aborts()));
     }
 

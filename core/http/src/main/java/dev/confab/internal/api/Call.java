@@ -16,7 +16,10 @@ import dev.confab.internal.http.Response;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.node.Node;
+import dev.confab.internal.state.KeyOrder;
 import dev.confab.internal.state.NameRules;
+import dev.confab.internal.state.OrderRecords;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Tokens;
@@ -282,10 +285,25 @@ final class Call {
         reserve(count * ENTRY_BYTES);
     }
 
+    /** Whether the cluster's rules store the order of keys. */
+    boolean keepsOrder() {
+        return state.settings().version() >= Rules.ORDER;
+    }
+
+    boolean isOrdered(String namespace) {
+        return OrderRecords.of(state, namespace).size() > 0;
+    }
+
     /** Returns a copy of the values of a namespace, within the budget. */
     SortedMap<String, String> values(String namespace) {
         reserveEntries(state.namespace(namespace).size());
         return state.namespace(namespace).toMap();
+    }
+
+    /** The same in the order of their file. */
+    Map<String, String> valuesInOrder(String namespace) {
+        reserveEntries(state.namespace(namespace).size());
+        return KeyOrder.values(state, namespace);
     }
 
     /** Gives back all that was reserved. From now on only the body counts, if there is one. */

@@ -8,6 +8,7 @@ import dev.confab.internal.api.message.WriteMessages.PatchBody;
 import dev.confab.internal.frontend.AuthorAccess;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.OrderWrites;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
@@ -37,10 +38,11 @@ final class Imports {
                         : map.importValues(values, mode).thenApply(ImportResult::outcome));
     }
 
-    /** Sets and removes values and rules of several namespaces as one commit. A namespace that is named without a change needs only {@code READ}. */
+    /** Sets and removes values and rules of several namespaces, and orders their keys, as one commit. A namespace that is named without a change needs only {@code READ}. */
     static Record patch(Call call) {
         Write write = new Write(call);
         List<Assignment> assignments = new ArrayList<>();
+        List<Assignment> orders = new ArrayList<>();
         List<String> named = new ArrayList<>();
         new TreeMap<>(call.body(PatchBody.class).namespaces()).forEach((namespace, changes) -> {
             SortedMap<String, @Nullable String> values = new TreeMap<>(changes.newValues());
@@ -53,6 +55,10 @@ final class Imports {
                 write.requireRight(Right.SCHEMA, namespace);
                 assignments.add(new Assignment(SystemNamespaces.schema(namespace), ImportMode.MERGE, rules));
             }
+            changes.order().ifPresent(keys -> {
+                write.requireRight(Right.WRITE, namespace);
+                OrderWrites.arranging(call.state(), namespace, keys).ifPresent(orders::add);
+            });
             named.add(call.requireReadable(namespace));
             if (changes.values().isPresent() && call.query().is("setByAll")) {
                 write.reportAllKeysOf(namespace);
@@ -66,6 +72,7 @@ final class Imports {
                 .revision()
                 .map(seen -> write.conditions(named, changed, seen))
                 .orElse(List.of());
+        assignments.addAll(orders);
         Command.Assign command = new Command.Assign(conditions, assignments);
         AuthorAccess access = AuthorAccess.AUTHOR.get();
         return write.run(() -> access.dryRun(call.author(), command), () -> access.write(call.author(), command));

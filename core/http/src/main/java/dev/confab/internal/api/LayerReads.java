@@ -40,7 +40,7 @@ final class LayerReads {
                     return Optional.of(Reads.values(
                             call,
                             revision,
-                            () -> merged(call, layers, 2).values().toMap(),
+                            () -> inOrder(merged(call, layers, 2)),
                             values -> new LayersView(
                                     call.readableNamespace(), layers.namespaces(), sealed(call, layers), values)));
                 },
@@ -59,6 +59,12 @@ final class LayerReads {
                         .keys()
                         .forEach(key -> keys.computeIfAbsent(key, absent -> origin(values, key))));
         return new OriginsView(call.readableNamespace(), layers.namespaces(), sealed(call, layers), keys);
+    }
+
+    private static Map<String, String> inOrder(LayeredValues merged) {
+        return merged.isOrdered()
+                ? merged.values().toMap(merged.keysInOrder())
+                : merged.values().toMap();
     }
 
     private static LayeredValues merged(Call call, Layers layers, long entriesPerKey) {

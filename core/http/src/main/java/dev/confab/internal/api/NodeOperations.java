@@ -36,7 +36,8 @@ final class NodeOperations {
                 call.state().revision(),
                 call.confab().leader(),
                 call.state().settings().limits().max(Limit.VALUE_BYTES),
-                Optional.ofNullable(hasHistory));
+                Optional.ofNullable(hasHistory),
+                call.keepsOrder());
     }
 
     /** Says which grant is missing, so that a client needs no rules of its own. */

@@ -48,6 +48,11 @@ record PlanOperation(Call call) implements ClusterReader {
     }
 
     @Override
+    public boolean keepsOrder() {
+        return call.keepsOrder();
+    }
+
+    @Override
     public void forEachNamespace(@Nullable String path, BiConsumer<String, Contents> action) {
         State state = call.state();
         for (String name : Reads.names(call, Optional.ofNullable(path), true)) {
@@ -55,7 +60,7 @@ record PlanOperation(Call call) implements ClusterReader {
                     name,
                     new Contents(
                             state.seals().covers(name),
-                            call.values(name),
+                            call.valuesInOrder(name),
                             state.namespace(SystemNamespaces.schema(name)).toMap()));
         }
     }

@@ -12,6 +12,7 @@ import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.state.NameRules;
 import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.OrderRecords;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.Seal;
@@ -95,18 +96,20 @@ final class Reads {
                             : Optional.of(values(
                                     call,
                                     revision(state, name),
-                                    () -> call.values(name),
+                                    () -> call.valuesInOrder(name),
                                     values -> new NamespaceView(
-                                            name, state.seals().covers(name), values)));
+                                            name, state.seals().covers(name), call.isOrdered(name), values)));
                 },
                 "the namespace " + name + " has had no key so far");
     }
 
-    /** The last change of a namespace, or of how it is sealed. */
+    /** The last change of a namespace, of its order, or of how it is sealed. */
     static long revision(State state, String namespace) {
         Seal seal = state.seals().of(namespace);
         return Math.max(
-                state.namespace(namespace).revision(),
+                Math.max(
+                        state.namespace(namespace).revision(),
+                        OrderRecords.of(state, namespace).revision()),
                 seal == null
                         ? 0
                         : state.namespace(SystemNamespaces.sealRecord(seal.prefix()))
@@ -138,7 +141,7 @@ final class Reads {
                 * values.entrySet().stream()
                         .mapToLong(entry -> NameRules.utf8Bytes(entry.getKey()) + NameRules.utf8Bytes(entry.getValue()))
                         .sum());
-        return format.render(values).getBytes(UTF_8);
+        return format.renderInOrder(values).getBytes(UTF_8);
     }
 
     /** Lists those that the caller may read. With their contents, it also lists those that have only a schema. */
@@ -159,7 +162,8 @@ final class Reads {
                     name,
                     values.size(),
                     state.seals().covers(name),
-                    hasContents ? Optional.of(call.values(name)) : Optional.empty(),
+                    hasContents && call.isOrdered(name),
+                    hasContents ? Optional.of(call.valuesInOrder(name)) : Optional.empty(),
                     hasContents ? Optional.of(rules.toMap()) : Optional.empty()));
             bytes += name.length() + (hasContents ? values.bytes() + rules.bytes() : 0);
             last = name;

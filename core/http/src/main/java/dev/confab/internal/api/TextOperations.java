@@ -8,9 +8,14 @@ import dev.confab.internal.api.message.BrowseMessages.ParseBody;
 import dev.confab.internal.api.message.BrowseMessages.RenderBody;
 import dev.confab.internal.api.message.BrowseMessages.TextChanges;
 import dev.confab.internal.api.message.BrowseMessages.TextView;
+import dev.confab.internal.api.message.ValueMessages.Contents;
+import dev.confab.internal.api.plan.OrderChange;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.state.Namespace;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -41,15 +46,23 @@ final class TextOperations {
             throw tooLarge();
         }
         call.reserve(BYTES_PER_CHAR * stored.bytes());
-        Map<String, String> values = call.values(namespace);
-        body.changes().forEach((key, value) -> values.compute(key, (same, old) -> value));
+        Map<String, String> drafted = call.valuesInOrder(namespace);
+        body.changes().forEach((key, value) -> drafted.compute(key, (same, old) -> value));
+        Map<String, String> values = body.order().isEmpty() ? drafted : inOrder(drafted, body.order());
         AtomicInteger count = new AtomicInteger();
         call.masks()
                 .ifPresent(masks -> values.replaceAll((key, value) -> MASK.matcher(call.shown(namespace, key, value))
                         .replaceAll(mask -> "<$1-" + count.incrementAndGet() + ">")));
         return new TextView(
                 call.position().toString(),
-                values.isEmpty() ? "" : format(body.format()).render(values));
+                values.isEmpty() ? "" : format(body.format()).renderInOrder(values));
+    }
+
+    private static Map<String, String> inOrder(Map<String, String> values, List<String> order) {
+        Map<String, String> ordered = new LinkedHashMap<>();
+        order.forEach(key -> ordered.computeIfAbsent(key, values::get));
+        ordered.putAll(values);
+        return ordered;
     }
 
     static Record changes(Call call) {
@@ -64,7 +77,14 @@ final class TextOperations {
             }
             changes.put(key, after.get(key));
         }
-        return new TextChanges(changes);
+        OrderChange.Kind kind = call.keepsOrder()
+                ? OrderChange.of(new Contents(false, before, Map.of()), after.keySet())
+                        .kind()
+                : OrderChange.Kind.NONE;
+        return new TextChanges(
+                changes,
+                kind == OrderChange.Kind.NONE ? Optional.empty() : Optional.of(List.copyOf(after.keySet())),
+                kind == OrderChange.Kind.MOVES);
     }
 
     private static Map<String, String> parse(Call call, String text, String format) {

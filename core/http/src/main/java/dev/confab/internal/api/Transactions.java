@@ -1,13 +1,16 @@
 package dev.confab.internal.api;
 
 import dev.confab.Transaction;
+import dev.confab.access.Right;
 import dev.confab.internal.api.message.WriteMessages.ChangeBody;
 import dev.confab.internal.api.message.WriteMessages.ConditionBody;
 import dev.confab.internal.api.message.WriteMessages.TransactionBody;
+import dev.confab.internal.frontend.AuthorAccess;
 import dev.confab.internal.state.NameRules;
 import dev.confab.model.Token;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Writes of single keys, and transactions. */
@@ -51,10 +54,17 @@ final class Transactions {
         TransactionBody body = call.body(TransactionBody.class);
         Write write = new Write(call);
         Transaction transaction = call.author().transaction();
-        if (body.changes().isEmpty()) {
+        if (body.changes().isEmpty() && body.order().isEmpty()) {
             throw new IllegalArgumentException("a transaction must have changes, had none");
         }
         body.changes().forEach(change -> addChange(change, transaction, write));
+        body.order().orElse(Map.of()).forEach((namespace, keys) -> {
+            if (body.effectiveAt().isPresent()) {
+                throw new IllegalArgumentException("an order cannot be scheduled; write it before the values");
+            }
+            write.requireRight(Right.WRITE, namespace);
+            AuthorAccess.AUTHOR.get().arrange(transaction, namespace, keys);
+        });
         body.conditions().forEach(condition -> addCondition(call, condition, transaction));
         Conditions.of(call)
                 .revision()

@@ -3,6 +3,7 @@ package dev.confab.internal.api;
 import dev.confab.internal.concurrent.DetachedThreads;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.node.Node;
+import dev.confab.internal.state.OrderRecords;
 import dev.confab.internal.state.State;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -117,7 +118,8 @@ final class Waits {
     private void askIfChanged(Wait wait, State state) {
         long seen = wait.call.state().revision();
         if (wait.poll.namespaces().stream()
-                .anyMatch(name -> state.namespace(name).revision() > seen)) {
+                .anyMatch(name -> state.namespace(name).revision() > seen
+                        || OrderRecords.of(state, name).revision() > seen)) {
             ask(wait, false);
         }
     }

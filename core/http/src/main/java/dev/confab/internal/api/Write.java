@@ -8,6 +8,7 @@ import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.api.message.ValueMessages.ViolationView;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
+import dev.confab.internal.state.OrderRecords;
 import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.Condition;
@@ -105,7 +106,9 @@ final class Write {
     /** Throws the conflict if one of the namespaces has changed after that revision, as far as this node knows. */
     void requireUnchanged(Collection<String> namespaces, long revision) {
         for (String namespace : namespaces) {
-            long last = call.state().namespace(namespace).revision();
+            long last = Math.max(
+                    call.state().namespace(namespace).revision(),
+                    OrderRecords.of(call.state(), namespace).revision());
             if (last > revision) {
                 throw conflict(new Outcome.Conflict(
                         call.state().revision(), new Condition.Unchanged(namespace, revision), last));

@@ -45,11 +45,16 @@ public interface BrowseMessages {
 
     record ComparisonPage(String position, List<DifferenceView> differences, Optional<String> next) {}
 
-    record RenderBody(String format, @Json.WithNulls Map<String, @Nullable String> changes) {}
+    record RenderBody(
+            String format, @Json.WithNulls Map<String, @Nullable String> changes, List<String> order) {}
 
     record TextView(String position, String text) {}
 
     record ParseBody(String format, String before, String after) {}
 
-    record TextChanges(@Json.WithNulls Map<String, @Nullable String> changes) {}
+    /** It has the order of the new text if keys came or changed places, and {@code moves} says the latter. */
+    record TextChanges(
+            @Json.WithNulls Map<String, @Nullable String> changes,
+            Optional<List<String>> order,
+            @Json.Flag boolean moves) {}
 }

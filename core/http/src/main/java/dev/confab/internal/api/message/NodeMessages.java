@@ -20,7 +20,8 @@ public interface NodeMessages {
             long revision,
             Optional<String> leader,
             long valueBytesMax,
-            Optional<Boolean> history) {}
+            Optional<Boolean> history,
+            @Json.Flag boolean keepsOrder) {}
 
     record AdoptionView(
             List<String> applied,

@@ -42,6 +42,13 @@ public interface PlanMessages {
                     .toList();
         }
 
+        /** Returns this plan without its orders. */
+        public SavedPlan withoutOrders() {
+            Map<String, NamespacePatch> patches = new TreeMap<>(namespaces);
+            patches.replaceAll((name, patch) -> new NamespacePatch(patch.values(), patch.rules(), Optional.empty()));
+            return new SavedPlan(position, patches, rollouts, aborts, leftToRollouts, leftTemporary);
+        }
+
         /** The new values of a namespace, with null for a key that is removed. */
         public Map<String, @Nullable String> values(String namespace) {
             NamespacePatch patch = namespaces.get(namespace);
@@ -55,5 +62,6 @@ public interface PlanMessages {
             List<String> schemasLeftAlone,
             List<String> abortedValues,
             List<String> warnings,
-            List<String> refusals) {}
+            List<String> refusals,
+            Map<String, String> reordered) {}
 }

@@ -3,9 +3,12 @@ package dev.confab.internal.api.message;
 import dev.confab.internal.json.Json;
 import dev.confab.schema.Violation;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The present values and rules. */
 public interface ValueMessages {
@@ -21,7 +24,16 @@ public interface ValueMessages {
             long revision,
             @Json.Flag boolean sealed) {}
 
-    record NamespaceView(String namespace, @Json.Flag boolean sealed, Map<String, String> values) {}
+    record NamespaceView(
+            String namespace,
+            @Json.Flag boolean sealed,
+            @Json.Flag boolean ordered,
+            Map<String, String> values) {
+
+        public Contents contents() {
+            return new Contents(sealed, ordered ? values : new TreeMap<>(values), Map.of());
+        }
+    }
 
     record NamespacePage(List<ListedNamespace> namespaces, Optional<String> next) {}
 
@@ -29,18 +41,24 @@ public interface ValueMessages {
             String namespace,
             long keys,
             @Json.Flag boolean sealed,
+            @Json.Flag boolean ordered,
             Optional<Map<String, String>> values,
             Optional<Map<String, String>> rules) {
 
         public Contents contents() {
-            return new Contents(sealed, values.orElse(Map.of()), rules.orElse(Map.of()));
+            Map<String, String> all = values.orElse(Map.of());
+            return new Contents(sealed, ordered ? all : new TreeMap<>(all), rules.orElse(Map.of()));
         }
     }
 
-    /** The stored values and rules of a namespace. */
+    /** The stored values and rules of a namespace. The values are a sorted map unless they have an order. */
     record Contents(boolean isSealed, Map<String, String> values, Map<String, String> rules) {
 
-        public static final Contents NONE = new Contents(false, Map.of(), Map.of());
+        public static final Contents NONE = new Contents(false, Collections.emptySortedMap(), Map.of());
+
+        public boolean isOrdered() {
+            return !(values instanceof SortedMap);
+        }
     }
 
     record LayersView(String namespace, List<String> layers, List<String> sealedLayers, Map<String, String> values) {}

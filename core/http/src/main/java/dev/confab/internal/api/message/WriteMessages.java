@@ -19,7 +19,17 @@ public interface WriteMessages {
             List<ConditionBody> conditions,
             List<ChangeBody> changes,
             @Json.Flag boolean onlyIfChanged,
-            Optional<String> effectiveAt) {}
+            Optional<String> effectiveAt,
+            Optional<Map<String, List<String>>> order) {
+
+        public TransactionBody(
+                List<ConditionBody> conditions,
+                List<ChangeBody> changes,
+                boolean onlyIfChanged,
+                Optional<String> effectiveAt) {
+            this(conditions, changes, onlyIfChanged, effectiveAt, Optional.empty());
+        }
+    }
 
     record ChangeBody(
             String namespace,
@@ -38,10 +48,11 @@ public interface WriteMessages {
 
     record PatchBody(Map<String, NamespacePatch> namespaces) {}
 
-    /** Null removes a value or rule. */
+    /** Null removes a value or rule. The order names all keys of the file. */
     record NamespacePatch(
             @Json.WithNulls Optional<Map<String, @Nullable String>> values,
-            @Json.WithNulls Optional<Map<String, @Nullable String>> rules) {
+            @Json.WithNulls Optional<Map<String, @Nullable String>> rules,
+            Optional<List<String>> order) {
 
         public Map<String, @Nullable String> newValues() {
             return values.orElseGet(TreeMap::new);

@@ -20,6 +20,9 @@ public interface ClusterReader {
 
     Set<String> sealedPrefixes();
 
+    /** Whether the node and the cluster's rules store the order of keys. */
+    boolean keepsOrder();
+
     /** Passes on the namespaces at or below the path, or all for null. */
     void forEachNamespace(@Nullable String path, BiConsumer<String, Contents> action);
 }

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -46,6 +47,8 @@ public final class Planner {
     private final List<String> leftTemporary = new ArrayList<>();
     private final List<String> aborts = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private final Map<String, String> reordered = new TreeMap<>();
+    private @Nullable Boolean keepsOrder;
 
     public Planner(PlanBody files, ClusterReader cluster) {
         this.files = files;
@@ -84,7 +87,8 @@ public final class Planner {
         files.values()
                 .forEach((namespace, all) -> sealed.plaintext(namespace, all).ifPresent(refusals::add));
         refusals.addAll(sealed.moved(values));
-        return new PlanView(plan, leftAlone, schemasLeftAlone, safeguards.abortedValues(), warnings, refusals);
+        return new PlanView(
+                plan, leftAlone, schemasLeftAlone, safeguards.abortedValues(), warnings, refusals, reordered);
     }
 
     private void compareAll() {
@@ -124,8 +128,28 @@ public final class Planner {
         if (values.containsKey(namespace) || newRules != null) {
             patches.put(
                     namespace,
-                    new NamespacePatch(Optional.ofNullable(values.get(namespace)), Optional.ofNullable(newRules)));
+                    new NamespacePatch(
+                            Optional.ofNullable(values.get(namespace)),
+                            Optional.ofNullable(newRules),
+                            values.containsKey(namespace) ? newOrder(namespace, present) : Optional.empty()));
         }
+    }
+
+    private Optional<List<String>> newOrder(String namespace, Contents present) {
+        List<String> keys =
+                List.copyOf(files.values().getOrDefault(namespace, Map.of()).keySet());
+        OrderChange change = OrderChange.of(present, keys);
+        if (change.kind() == OrderChange.Kind.NONE) {
+            return Optional.empty();
+        }
+        keepsOrder = Objects.requireNonNullElseGet(keepsOrder, cluster::keepsOrder);
+        if (!keepsOrder || change.kind() == OrderChange.Kind.FIRST) {
+            warnings.add("the order of the keys of " + namespace + " is not stored yet, so they are sorted; "
+                    + (keepsOrder ? "apply stores it" : "that needs confab upgrade-rules, on release 0.5.0"));
+        } else if (change.kind() == OrderChange.Kind.MOVES) {
+            reordered.put(namespace, change.move());
+        }
+        return keepsOrder ? Optional.of(keys) : Optional.empty();
     }
 
     /** A temporary value stays if the file agrees with what will return. A list is temporary if one of its items is. */

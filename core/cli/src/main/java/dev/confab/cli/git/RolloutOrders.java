@@ -1,0 +1,50 @@
+package dev.confab.cli.git;
+
+import dev.confab.cli.RefusedException;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.message.PlanMessages.SavedPlan;
+import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
+import dev.confab.internal.api.message.WriteMessages.PatchBody;
+import dev.confab.internal.api.plan.OrderChange;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The orders of a plan that is rolled out. A rollout has only values, so the places of its new keys are stored before it starts. That
+ * changes nothing for the nodes without these keys.
+ */
+final class RolloutOrders {
+
+    private RolloutOrders() {}
+
+    /**
+     * Returns that write, with all namespaces of the plan so that its condition covers them; empty if none is needed.
+     *
+     * @throws RefusedException if present keys would move, since they would for everybody at once
+     */
+    static Optional<PatchBody> ahead(SavedPlan plan, ClusterClient cluster, Consumer<String> warn) {
+        Map<String, NamespacePatch> patches = new TreeMap<>();
+        plan.namespaces().forEach((namespace, patch) -> {
+            Optional<List<String>> order =
+                    patch.order().filter(keys -> !keys.isEmpty() && movesNothing(namespace, keys, cluster, warn));
+            patches.put(namespace, new NamespacePatch(Optional.empty(), Optional.empty(), order));
+        });
+        return Optional.of(new PatchBody(patches))
+                .filter(body -> patches.values().stream().anyMatch(patch -> patch.order().isPresent()));
+    }
+
+    private static boolean movesNothing(
+            String namespace, List<String> keys, ClusterClient cluster, Consumer<String> warn) {
+        OrderChange.Kind kind = OrderChange.of(cluster.contents(namespace), keys).kind();
+        if (kind == OrderChange.Kind.MOVES) {
+            throw new RefusedException("the plan changes the order of the keys of " + namespace
+                    + ", which a rollout cannot; apply that change first, without --steps");
+        } else if (kind == OrderChange.Kind.FIRST) {
+            warn.accept("the keys of " + namespace + " stay sorted; only apply without --steps stores their order");
+        }
+        return kind != OrderChange.Kind.FIRST;
+    }
+}
