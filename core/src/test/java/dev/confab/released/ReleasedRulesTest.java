@@ -46,11 +46,11 @@ final class ReleasedRulesTest {
             CompletableFuture.allOf(confab.upgradeRules(), confab.upgradeRules())
                     .join();
 
-            assertThat(confab.status().rules()).isEqualTo(5);
+            assertThat(confab.status().rules()).isEqualTo(6);
             confab.changeLimit(Limit.VALUE_BYTES, 5).join();
         }
         try (Confab again = Confab.start(options).awaitReady(TestCluster.PATIENCE)) {
-            assertThat(again.status().rules()).isEqualTo(5);
+            assertThat(again.status().rules()).isEqualTo(6);
             assertThatThrownBy(() -> again.map("free").put("a", "123456").join())
                     .hasMessageContaining("the value of a");
         }
@@ -87,7 +87,7 @@ final class ReleasedRulesTest {
 
                     assertThat(List.of(one, two, again))
                             .allSatisfy(
-                                    node -> assertThat(node.status().rules()).isEqualTo(5));
+                                    node -> assertThat(node.status().rules()).isEqualTo(6));
                 }
             }
         }

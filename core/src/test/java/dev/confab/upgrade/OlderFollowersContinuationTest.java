@@ -46,7 +46,7 @@ final class OlderFollowersContinuationTest {
     @Test
     void shouldGetLaterWritesAndReadItsAuditLog() throws IOException {
         // given
-        for (String version : List.of("0.1.0", "0.2.0", "0.3.0")) {
+        for (String version : List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0")) {
             clusters.add(new Cluster(home.resolve(version), Release.released(version)));
         }
         clusters.forEach(Cluster::startFirstPod);
