@@ -8,9 +8,7 @@ import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.Namespace;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Reads and writes of a list as a whole. */
@@ -18,7 +16,7 @@ final class ListOperations {
 
     private ListOperations() {}
 
-    /** Also a broken list can be read, so that it can be mended. */
+    /** A broken list can be read too, so that it can be mended. */
     static Record read(Call call) {
         String namespace = call.readableNamespace();
         String name = call.query().require("name");
@@ -28,9 +26,7 @@ final class ListOperations {
         keys.sort(Comparator.comparingInt(key -> Optional.ofNullable(ListKeys.indexIn(name, key))
                 .map(ListKeys.Index::number)
                 .orElse(-1)));
-        Map<String, String> values = new LinkedHashMap<>();
-        keys.forEach(key -> values.put(key, stored.get(key).orElseThrow().value()));
-        return new ListView(namespace, name, call.state().seals().covers(namespace), values);
+        return new ListView(namespace, name, call.state().seals().covers(namespace), stored.toMap(keys));
     }
 
     static Record put(Call call) {
@@ -77,7 +73,7 @@ final class ListOperations {
 
     /** What a read of a missing key says. */
     static String noKey(Namespace values, String namespace, String key) {
-        boolean isList = values.value(key) == null && ListKeys.hasItems(values, key);
+        boolean isList = values.value(key) == null && !ListKeys.indexesOf(values, key).isEmpty();
         return namespace + " has no key " + key + (isList ? ", but a list of that name; see GET /v1/lists" : "");
     }
 }

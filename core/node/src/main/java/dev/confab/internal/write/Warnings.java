@@ -16,18 +16,16 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the writer of a command should know, although it is carried out. Pure. */
 public final class Warnings {
 
     /** How many one write gets; a last one says how many more there are. */
-    static final int WARNINGS_MAX = 10;
+    private static final int WARNINGS_MAX = 10;
 
     private static final int LAST_KEYS = 8;
 
@@ -43,7 +41,7 @@ public final class Warnings {
         return !Edits.assignments(command).isEmpty();
     }
 
-    /** Brackets sort after dots, so the last keys of a root tell, however many it has. */
+    /** Brackets sort after dots, so it is enough to check the last keys of a root. */
     private static boolean mayBeInList(Namespace namespace, String key) {
         if (key.contains("[")) {
             return true;
@@ -53,17 +51,17 @@ public final class Warnings {
                 .anyMatch(one -> one.contains("["));
     }
 
-    /** Returns a sentence for each, by a state that has the command's commit. */
+    /** Returns the warnings as sentences, for a state that includes the command's commit. */
     public static List<String> of(State after, Command command) {
         List<String> warnings = new ArrayList<>();
         namedKeys(after, command).forEach((namespace, keys) -> warnings.addAll(ofLists(after, command, namespace, keys)));
         warnings.addAll(ofOrders(after, command));
-        if (warnings.size() <= WARNINGS_MAX) {
-            return List.copyOf(warnings);
+        int omitted = warnings.size() - WARNINGS_MAX;
+        if (omitted > 0) {
+            warnings.subList(WARNINGS_MAX, warnings.size()).clear();
+            warnings.add("and " + omitted + " more; confab status names all broken lists");
         }
-        String more = "and " + (warnings.size() - WARNINGS_MAX) + " more; confab status names all broken lists";
-        return Stream.concat(warnings.stream().limit(WARNINGS_MAX), Stream.of(more))
-                .toList();
+        return List.copyOf(warnings);
     }
 
     private static List<String> ofOrders(State after, Command command) {
@@ -98,28 +96,29 @@ public final class Warnings {
                 && !named.containsValue(null) // a whole list has a removal
                 && !(Command.Checked.unwrapped(command) instanceof Command.StartRollout start && start.isFromPlan());
         if (isOfItems) {
-            lists.hidingMore(named.keySet()).forEach(list -> broken.put(list.name(), list));
+            lists.hidingLongerLists(named.keySet()).forEach(list -> broken.put(list.name(), list));
         }
         lists.all().forEach(list -> broken.put(list.name(), list));
-        return Stream.concat(
-                        broken.values().stream().map(BrokenList::toString),
-                        missedLists(after.namespace(namespace), named, Edits.isRollback(command)).map(list -> "nothing was done to the list " + list
-                                + " in " + namespace + ", whose items are keys of their own; "
-                                + wholeCommand(command, namespace, list)))
-                .toList();
+        List<String> warnings = new ArrayList<>();
+        broken.values().forEach(list -> warnings.add(list.toString()));
+        boolean isRollback = Edits.isRollback(command);
+        for (String list : listsTakenForKeys(after.namespace(namespace), named, isRollback)) {
+            warnings.add("nothing was done to the list " + list + " in " + namespace
+                    + ", whose items are keys of their own; " + advice(namespace, list, isRollback));
+        }
+        return warnings;
     }
 
     /** The lists whose names the command removes as if they were keys, and which it otherwise leaves alone. */
-    private static Stream<String> missedLists(Namespace after, Map<String, @Nullable String> named, boolean isRollback) {
-        Map<String, List<String>> byRoot = named.keySet().stream()
-                .collect(Collectors.groupingBy(
-                        key -> Namespace.rootOf(Objects.requireNonNullElse(ListKeys.listOfWhole(key), key))));
-        return byRoot.values().stream()
+    private static List<String> listsTakenForKeys(
+            Namespace after, Map<String, @Nullable String> named, boolean isRollback) {
+        return named.keySet().stream().collect(Collectors.groupingBy(ListKeys::rootOf)).values().stream()
                 .filter(keys -> keys.size() == 1)
                 .map(keys -> keys.get(0))
                 .filter(key -> named.get(key) == null && after.value(key) == null && !isJustRemoved(after, key))
-                .filter(key -> ListKeys.hasItems(after, key) || (isRollback && hadItems(after, key)))
-                .sorted();
+                .filter(key -> !ListKeys.indexesOf(after, key).isEmpty() || (isRollback && hadItems(after, key)))
+                .sorted()
+                .toList();
     }
 
     private static boolean hadItems(Namespace namespace, String list) {
@@ -131,8 +130,8 @@ public final class Warnings {
         return removed != null && removed.revision() == namespace.revision();
     }
 
-    private static String wholeCommand(Command command, String namespace, String list) {
-        return Edits.isRollback(command)
+    private static String advice(String namespace, String list, boolean isRollback) {
+        return isRollback
                 ? "to roll it back: " + ShellLine.of("confab rollback", namespace) + ShellLine.of(" --list", list) + " --to MOMENT"
                 : "to remove it: " + ShellLine.of("confab list remove", namespace, list);
     }

@@ -29,8 +29,8 @@ public final class BrokenLists {
     /** How many of the expiries and scheduled changes of these lists are tried. */
     static final int EVENTS_MAX = 100;
 
-    /** Each of them takes a look at all keys of the lists, so long lists get fewer. */
-    private static final int KEY_LOOKS_MAX = 100_000;
+    /** How many keys these tries may read in all. Each reads all keys of the lists, so long lists get fewer tries. */
+    private static final int KEY_READS_MAX = 100_000;
 
     private static final String LOWEST_LAYER = "global";
 
@@ -42,17 +42,13 @@ public final class BrokenLists {
     public BrokenLists(State state, String namespace, Collection<String> keys) {
         this.state = state;
         this.namespace = namespace;
-        keys.forEach(key -> roots.add(Namespace.rootOf(Objects.requireNonNullElse(ListKeys.listOfWhole(key), key))));
+        keys.forEach(key -> roots.add(ListKeys.rootOf(key)));
     }
 
     /** Looks at all lists of the namespace. */
     public static BrokenLists ofAll(State state, String namespace) {
-        List<String> items = new ArrayList<>();
-        state.namespace(namespace).values().forEachKey(key -> {
-            if (key.indexOf('[') > 0) {
-                items.add(key);
-            }
-        });
+        List<String> items = state.namespace(namespace).values().keys();
+        items.removeIf(key -> key.indexOf('[') <= 0);
         return new BrokenLists(state, namespace, items);
     }
 
@@ -67,14 +63,14 @@ public final class BrokenLists {
     /** Throws an {@link IllegalStateException} if the list with those keys is broken. Lists in its items may be. */
     public static void requireWhole(WholeList list, Collection<String> keys) {
         for (ListShape shape : ListShape.of(keys)) {
-            BrokenList fault = KeyGroups.uniform(shape.name()).equals(KeyGroups.uniform(list.name())) ? shape.fault(list.namespace()) : null;
-            if (fault != null) {
-                throw new IllegalStateException(fault.toString());
+            BrokenList broken = KeyGroups.uniform(shape.name()).equals(KeyGroups.uniform(list.name())) ? shape.asBroken(list.namespace()) : null;
+            if (broken != null) {
+                throw new IllegalStateException(broken.toString());
             }
         }
     }
 
-    /** All that is wrong or will be, once for each list. */
+    /** The lists that are broken now or will be, each with its first defect. */
     public List<BrokenList> all() {
         Map<String, BrokenList> byName = new LinkedHashMap<>();
         Stream.of(now(), whenDue(), whenPromoted())
@@ -106,7 +102,8 @@ public final class BrokenLists {
         List<BrokenList> found = new ArrayList<>();
         State future = withPendingOnly();
         int keys = roots.stream().mapToInt(root -> state.namespace(namespace).related(root).size()).sum();
-        for (int i = 0; i < Math.min(EVENTS_MAX, 1 + KEY_LOOKS_MAX / (1 + keys)); i++) {
+        int tries = Math.min(EVENTS_MAX, 1 + KEY_READS_MAX / (1 + keys));
+        for (int i = 0; i < tries; i++) {
             Pending next = ScheduleIndex.pending(future, 1).stream().findFirst().orElse(null);
             if (next == null) {
                 break;
@@ -153,20 +150,19 @@ public final class BrokenLists {
     }
 
     private boolean isConcerned(Operation operation) {
-        String key = Objects.requireNonNullElse(ListKeys.listOfWhole(operation.key()), operation.key());
-        return operation.namespace().equals(namespace) && roots.contains(Namespace.rootOf(key));
+        return operation.namespace().equals(namespace) && roots.contains(ListKeys.rootOf(operation.key()));
     }
 
     private List<BrokenList> in(Namespace values) {
         List<BrokenList> found = new ArrayList<>();
         for (String root : values.hasIndexes() ? roots : Set.<String>of()) {
             for (ListShape shape : ListShape.of(values.related(root))) {
-                BrokenList fault = shape.fault(namespace);
-                String lower = fault == null || shape.hasFirst() ? null : lowerLayerWith(shape.name());
+                BrokenList broken = shape.asBroken(namespace);
+                String lower = broken == null || shape.hasFirst() ? null : lowerLayerWith(shape.name());
                 if (lower != null) {
                     found.add(BrokenList.hiding(namespace, shape.name(), lower));
-                } else if (fault != null && isList(shape, values)) {
-                    found.add(fault);
+                } else if (broken != null && isList(shape, values)) {
+                    found.add(broken);
                 }
             }
         }
@@ -178,8 +174,8 @@ public final class BrokenLists {
         return shape.looksLikeList(values) || (rule != null && !rule.isPattern());
     }
 
-    /** The lists that those keys begin in this namespace, and that hide a longer one of a lower layer: their writer may expect a merge. */
-    public List<BrokenList> hidingMore(Set<String> written) {
+    /** The lists that consist only of those keys, and hide a longer list of a lower layer: their writer may expect a merge. */
+    public List<BrokenList> hidingLongerLists(Set<String> written) {
         List<BrokenList> found = new ArrayList<>();
         for (ListShape shape : ListShape.of(written)) {
             String name = shape.name();
@@ -201,16 +197,10 @@ public final class BrokenLists {
         }
         for (String layer = namespace; !layer.equals(LOWEST_LAYER); ) {
             layer = layer.contains("/") ? layer.substring(0, layer.lastIndexOf('/')) : LOWEST_LAYER;
-            Namespace lower = state.namespace(layer);
-            if (lower.hasIndexes() && ListKeys.of(lower, list).stream().anyMatch(key -> isFirst(list, key))) {
+            if (ListKeys.indexesOf(state.namespace(layer), list).contains(0)) {
                 return layer;
             }
         }
         return null;
-    }
-
-    private static boolean isFirst(String list, String key) {
-        ListKeys.Index index = ListKeys.indexIn(list, key);
-        return index != null && index.isBracketed() && index.number() == 0;
     }
 }

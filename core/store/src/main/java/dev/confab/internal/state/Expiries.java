@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ final class Expiries {
         return entries;
     }
 
-    /** The items that a temporary list lacks are removed for its time. Any other removal of such an item is for good. */
+    /** The items that a temporary list lacks are removed for its time. Any other removal of such an item is permanent. */
     private static void addRemovals(
             State before, Collection<Operation> operations, Cause cause, Instant time, List<Change> entries) {
         Map<WholeList, Duration> temporary = entries.isEmpty() ? Map.of() : temporaryLists(operations);
@@ -82,7 +83,7 @@ final class Expiries {
     }
 
     /**
-     * The changes that keep those items away for good which are removed for a time, and which the assignment does not want.
+     * Cancels the return of items that are removed for a time, if the assignment does not want them.
      *
      * @param isOfFile whether a list is whole if the assignment has its first item or its text, as with a merge of any release
      */
@@ -92,7 +93,7 @@ final class Expiries {
                 .filter(key -> isRemovedForATime(before, assignment.namespace(), key))
                 .filter(key -> assignment.values().get(key) == null)
                 .toList();
-        Set<String> whole = isOfFile && !away.isEmpty() ? listsBegun(assignment) : Set.of();
+        Set<String> whole = isOfFile && !away.isEmpty() ? listsStarted(assignment) : Set.of();
         return away.stream()
                 .filter(key -> assignment.mode() == ImportMode.REPLACE
                         || assignment.values().containsKey(key)
@@ -101,18 +102,17 @@ final class Expiries {
                 .toList();
     }
 
-    private static Set<String> listsBegun(Assignment assignment) {
+    private static Set<String> listsStarted(Assignment assignment) {
         Set<String> names = new HashSet<>();
         assignment.values().forEach((key, value) -> {
-            int first = key.indexOf("[0]");
             if (value != null) {
-                names.add(KeyGroups.uniform(first > 0 ? key.substring(0, first) : key));
+                names.add(KeyGroups.uniform(Objects.requireNonNullElse(ListKeys.listStartedBy(key), key)));
             }
         });
         return names;
     }
 
-    /** Returns the operations, and for each item whose expiry they cancel the others of its list that end with it. */
+    /** Returns the operations, extended so that cancelling the expiry of an item cancels those of its list that end with it. */
     static List<Operation> cancelledTogether(State before, List<Operation> operations) {
         if (operations.stream().noneMatch(each -> SystemNamespaces.isExpiry(each.namespace()))) {
             return operations;

@@ -77,7 +77,7 @@ public final class ListChecks {
         return values;
     }
 
-    /** If the list has only gained items, and the change only sets some, a program is writing it item by item. */
+    /** Whether the list has changed since the scheduling. New items do not count if the change only sets items: a program is appending them. */
     private static boolean isOutdated(
             State before, BrokenList broken, Pending.Scheduled scheduled, Collection<Operation> operations) {
         Namespace namespace = before.namespace(broken.namespace());

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -41,19 +42,37 @@ public final class ListKeys {
         return end > 0 && key.endsWith(Schema.WHOLE_LIST) ? key.substring(0, end) : null;
     }
 
+    /** As {@link Namespace#rootOf}, but a key of {@link #whole} has the root of its list. */
+    public static String rootOf(String key) {
+        return Namespace.rootOf(Objects.requireNonNullElse(listOfWhole(key), key));
+    }
+
+    /** The outermost list whose first item that key is in; null if there is none. */
+    static @Nullable String listStartedBy(String key) {
+        int at = key.indexOf("[0]");
+        return at > 0 ? key.substring(0, at) : null;
+    }
+
     public static String item(String list, int index) {
         return list + "[" + index + "]";
     }
 
     /** Whether the key is an item of that list, or the list as one text. */
     public static boolean isIn(String list, String key) {
-        return isInAny(Set.of(KeyGroups.uniform(list)), key);
+        return listsOf(key).contains(KeyGroups.uniform(list));
     }
 
-    /** Whether the key belongs to one of the lists with those {@linkplain KeyGroups#uniform uniform} names. */
+    /** Whether the key belongs to one of the lists with those uniform names. */
     static boolean isInAny(Set<String> lists, String key) {
-        return lists.contains(KeyGroups.uniform(key))
-                || indexes(key).stream().anyMatch(index -> lists.contains(KeyGroups.uniform(index.list())));
+        return listsOf(key).stream().anyMatch(lists::contains);
+    }
+
+    /** The {@linkplain KeyGroups#uniform uniform} names of the lists that the key may belong to, from the outermost to the key itself. */
+    static List<String> listsOf(String key) {
+        List<String> lists = new ArrayList<>();
+        indexes(key).forEach(index -> lists.add(KeyGroups.uniform(index.list())));
+        lists.add(KeyGroups.uniform(key));
+        return lists;
     }
 
     /** The keys of that list in the namespace. */
@@ -63,12 +82,16 @@ public final class ListKeys {
                 .toList();
     }
 
-    /** Whether the namespace has an item of that list in brackets. */
-    public static boolean hasItems(Namespace namespace, String list) {
-        return namespace.hasIndexes()
-                && of(namespace, list).stream()
-                        .map(key -> indexIn(list, key))
-                        .anyMatch(index -> index != null && index.isBracketed());
+    /** The indexes in brackets that the keys of that list have in the namespace, with repetitions. */
+    public static List<Integer> indexesOf(Namespace namespace, String list) {
+        List<Integer> numbers = new ArrayList<>();
+        for (String key : namespace.hasIndexes() ? of(namespace, list) : List.<String>of()) {
+            Index index = indexIn(list, key);
+            if (index != null && index.isBracketed()) {
+                numbers.add(index.number());
+            }
+        }
+        return numbers;
     }
 
     /** Null if the key is no item of that list. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The indexes that the keys of a namespace have after one name. That may be a list, or a map with numbers as keys. Not thread-safe. */
@@ -23,7 +22,7 @@ final class ListShape {
         this.name = name;
     }
 
-    /** Those with an index in brackets among these keys, inner ones too, in the order of their names. */
+    /** The shapes among these keys that have an index in brackets, inner ones too, sorted by name. */
     static List<ListShape> of(Collection<String> keys) {
         SortedMap<String, ListShape> byName = new TreeMap<>();
         for (String key : keys) {
@@ -61,7 +60,7 @@ final class ListShape {
 
     /** What is wrong with it as a list; null if it is whole. */
     @Nullable
-    BrokenList fault(String namespace) {
+    BrokenList asBroken(String namespace) {
         if (text != null) {
             return BrokenList.withBoth(namespace, name, text, ListKeys.item(name, bracketed.firstKey()));
         }
@@ -71,11 +70,11 @@ final class ListShape {
                 return BrokenList.withBoth(namespace, name, key, ListKeys.item(name, twice.number()));
             }
         }
-        int count = bracketed.size() + dotted.size();
-        return IntStream.range(0, count)
-                .filter(index -> !bracketed.containsKey(index) && !dotted.containsKey(index))
-                .mapToObj(missing -> BrokenList.withGap(namespace, name, missing))
-                .findFirst()
-                .orElse(null);
+        for (int index = 0; index < bracketed.size() + dotted.size(); index++) {
+            if (!bracketed.containsKey(index) && !dotted.containsKey(index)) {
+                return BrokenList.withGap(namespace, name, index);
+            }
+        }
+        return null;
     }
 }

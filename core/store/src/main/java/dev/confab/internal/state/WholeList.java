@@ -94,19 +94,19 @@ public record WholeList(String namespace, String name) {
         return new Assignment(assignment.namespace(), assignment.mode(), values);
     }
 
-    /** Returns a merge that says of each of its lists that it is whole, so that it needs no condition. */
+    /** Returns the merge with {@code name[..]} for each of its lists. Voters then remove the other items, so it needs no condition. */
     public static Assignment marked(Assignment merge) {
         SortedMap<String, @Nullable String> values = new TreeMap<>(merge.values());
         merge.values().forEach((key, value) -> {
-            int first = key.indexOf("[0]");
-            if (value != null && first > 0) {
-                values.putIfAbsent(ListKeys.whole(key.substring(0, first)), null);
+            String list = ListKeys.listStartedBy(key);
+            if (value != null && list != null) {
+                values.putIfAbsent(ListKeys.whole(list), null);
             }
         });
         return new Assignment(merge.namespace(), merge.mode(), values);
     }
 
-    /** Visits the keys that the lists have, or that an expiry or a promotion would bring. Lists in one another are read once. */
+    /** Visits the keys that the lists have, or that an expiry or a promotion would bring. Nested lists are read once. */
     private static void forEachKey(State state, List<WholeList> lists, BiConsumer<String, String> action) {
         Map<WholeList, Set<String>> namesByRoot = new LinkedHashMap<>();
         for (WholeList list : lists) {
