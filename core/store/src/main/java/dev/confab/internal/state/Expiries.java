@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -49,11 +50,7 @@ final class Expiries {
         for (Operation operation : operations) {
             if (operation instanceof Operation.Remove) {
                 String place = SystemNamespaces.expiry(operation.namespace());
-                Duration expiresAfter = temporary.entrySet().stream()
-                        .filter(list -> list.getKey().has(operation))
-                        .map(Map.Entry::getValue)
-                        .findFirst()
-                        .orElse(null);
+                Duration expiresAfter = temporary.isEmpty() ? null : durationOf(operation, temporary);
                 String beneath = expiresAfter == null ? null : beneath(before, operation);
                 if (expiresAfter != null && beneath != null) {
                     String text = PendingText.expiry(time.plus(expiresAfter), cause, Condition.ABSENT, beneath);
@@ -65,16 +62,27 @@ final class Expiries {
         }
     }
 
+    /** The lists that are replaced as a whole and for a time, by their uniform names. */
     private static Map<WholeList, Duration> temporaryLists(Collection<Operation> operations) {
-        Map<WholeList, Duration> temporary = new LinkedHashMap<>();
-        for (WholeList list : WholeList.in(operations)) {
-            for (Operation operation : operations) {
-                if (operation instanceof Operation.Put put && put.expiresAfter() != null && list.has(put)) {
-                    temporary.putIfAbsent(list, put.expiresAfter());
-                }
+        Set<WholeList> whole = new HashSet<>();
+        WholeList.in(operations).forEach(list -> whole.add(new WholeList(list.namespace(), KeyGroups.uniform(list.name()))));
+        Map<WholeList, Duration> temporary = new HashMap<>();
+        for (Operation operation : operations) {
+            Duration expiresAfter = operation instanceof Operation.Put put ? put.expiresAfter() : null;
+            if (expiresAfter != null) {
+                listsOf(operation).filter(whole::contains).forEach(list -> temporary.putIfAbsent(list, expiresAfter));
             }
         }
         return temporary;
+    }
+
+    /** That of the outermost temporary list that the key is in; null if there is none. */
+    private static @Nullable Duration durationOf(Operation operation, Map<WholeList, Duration> temporary) {
+        return listsOf(operation).filter(temporary::containsKey).findFirst().map(temporary::get).orElse(null);
+    }
+
+    private static Stream<WholeList> listsOf(Operation operation) {
+        return ListKeys.listsOf(operation.key()).stream().map(name -> new WholeList(operation.namespace(), name));
     }
 
     private static boolean isRemovedForATime(State state, String namespace, String key) {

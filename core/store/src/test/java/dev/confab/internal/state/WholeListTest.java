@@ -55,6 +55,19 @@ final class WholeListTest {
         assertThat(ScheduleIndex.size(client.machine.state())).isZero();
     }
 
+    @Test
+    void shouldBringBackEachListOfACommitAtItsOwnTime() {
+        List.of("Hosts[0]", "Hosts[1]", "ports[0]", "ports[1]").forEach(key -> client.put(key, "old"));
+        List<Operation> operations = new ArrayList<>();
+        HOSTS.replace(operations, ListKeys.flattened("hosts", List.of("new")), Duration.ofMinutes(5));
+        new WholeList(SHOP, "ports").replace(operations, ListKeys.flattened("ports", List.of("new")), Duration.ofDays(1));
+        client.send(new Command.Update(List.of(), operations, false));
+
+        client.sendAt(LATER, new Command.Tick());
+
+        assertThat(client.shop().keys()).containsExactly("Hosts[0]", "Hosts[1]", "ports[0]");
+    }
+
     @ParameterizedTest
     @CsvSource({"5, 2", "6, 0"})
     void shouldCancelTheExpiriesOfAListTogether(int rules, int left) {
