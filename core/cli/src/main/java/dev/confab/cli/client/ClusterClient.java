@@ -307,14 +307,14 @@ public final class ClusterClient implements ClusterReader {
 
     /** The stored values of a namespace, sorted; none if it is unknown. */
     public NavigableMap<String, String> values(String namespace) {
-        return new TreeMap<>(contents(namespace).values());
+        return new TreeMap<>(valuesInOrder(namespace));
     }
 
-    /** The same in their order, without the rules. */
-    public Contents contents(String namespace) {
+    /** The same in their order; a sorted map if they have none. */
+    public Map<String, String> valuesInOrder(String namespace) {
         return find(ApiRequest.inNamespace("GET", "namespaces", namespace), NamespaceView.class)
-                .map(NamespaceView::contents)
-                .orElse(Contents.NONE);
+                .map(NamespaceView::valuesInOrder)
+                .orElseGet(TreeMap::new);
     }
 
     /** Waits for the history from before the node joined, and warns if some of it is missing. */

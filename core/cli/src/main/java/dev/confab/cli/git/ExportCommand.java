@@ -82,7 +82,7 @@ public final class ExportCommand extends ClusterCommand {
         String name = String.valueOf(namespace);
         NamespaceView found = cluster.find(ApiRequest.inNamespace("GET", "namespaces", name), NamespaceView.class)
                 .orElseThrow(() -> new RefusedException(unknown(name) + "; nothing was exported"));
-        Map<String, String> values = found.contents().values();
+        Map<String, String> values = found.valuesInOrder();
         if (values.isEmpty()) {
             program().warn("all keys of " + name + " were removed, so the export is empty");
         }

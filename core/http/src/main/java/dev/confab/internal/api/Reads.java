@@ -107,9 +107,7 @@ final class Reads {
     static long revision(State state, String namespace) {
         Seal seal = state.seals().of(namespace);
         return Math.max(
-                Math.max(
-                        state.namespace(namespace).revision(),
-                        OrderRecords.of(state, namespace).revision()),
+                OrderRecords.lastChange(state, namespace),
                 seal == null
                         ? 0
                         : state.namespace(SystemNamespaces.sealRecord(seal.prefix()))

@@ -8,7 +8,6 @@ import dev.confab.internal.api.message.BrowseMessages.ParseBody;
 import dev.confab.internal.api.message.BrowseMessages.RenderBody;
 import dev.confab.internal.api.message.BrowseMessages.TextChanges;
 import dev.confab.internal.api.message.BrowseMessages.TextView;
-import dev.confab.internal.api.message.ValueMessages.Contents;
 import dev.confab.internal.api.plan.OrderChange;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.state.Namespace;
@@ -77,10 +76,8 @@ final class TextOperations {
             }
             changes.put(key, after.get(key));
         }
-        OrderChange.Kind kind = call.keepsOrder()
-                ? OrderChange.of(new Contents(false, before, Map.of()), after.keySet())
-                        .kind()
-                : OrderChange.Kind.NONE;
+        OrderChange.Kind kind =
+                call.keepsOrder() ? OrderChange.of(before, after.keySet()).kind() : OrderChange.Kind.NONE;
         return new TextChanges(
                 changes,
                 kind == OrderChange.Kind.NONE ? Optional.empty() : Optional.of(List.copyOf(after.keySet())),

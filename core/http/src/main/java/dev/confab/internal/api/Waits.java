@@ -117,9 +117,7 @@ final class Waits {
 
     private void askIfChanged(Wait wait, State state) {
         long seen = wait.call.state().revision();
-        if (wait.poll.namespaces().stream()
-                .anyMatch(name -> state.namespace(name).revision() > seen
-                        || OrderRecords.of(state, name).revision() > seen)) {
+        if (wait.poll.namespaces().stream().anyMatch(name -> OrderRecords.lastChange(state, name) > seen)) {
             ask(wait, false);
         }
     }

@@ -106,9 +106,7 @@ final class Write {
     /** Throws the conflict if one of the namespaces has changed after that revision, as far as this node knows. */
     void requireUnchanged(Collection<String> namespaces, long revision) {
         for (String namespace : namespaces) {
-            long last = Math.max(
-                    call.state().namespace(namespace).revision(),
-                    OrderRecords.of(call.state(), namespace).revision());
+            long last = OrderRecords.lastChange(call.state(), namespace);
             if (last > revision) {
                 throw conflict(new Outcome.Conflict(
                         call.state().revision(), new Condition.Unchanged(namespace, revision), last));

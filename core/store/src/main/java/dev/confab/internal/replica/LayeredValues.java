@@ -147,9 +147,7 @@ public final class LayeredValues {
     public List<Namespace> orders() {
         List<Namespace> known = orders;
         if (known == null) {
-            known = List.copyOf(namespaces().stream()
-                    .map(name -> OrderRecords.of(state, name))
-                    .toList());
+            known = namespaces().stream().map(name -> OrderRecords.of(state, name)).toList();
             orders = known;
         }
         return known;
@@ -160,7 +158,7 @@ public final class LayeredValues {
         return orders().stream().anyMatch(records -> records.size() > 0);
     }
 
-    /** Returns keys that count as Spring Boot lists those of several files: the highest layer first, each in its order. Without any order, as given. */
+    /** Sorts the keys as Spring Boot does for several files: the highest layer first, each in its order. Unchanged if no layer has an order. */
     public List<String> inOrder(List<String> keys) {
         if (!isOrdered()) {
             return keys;

@@ -25,11 +25,16 @@ public final class OrderRecords {
     private OrderRecords() {}
 
     public static Namespace of(State state, String namespace) {
-        return countIn(state) ? state.namespace(SystemNamespaces.order(namespace)) : Namespace.EMPTY;
+        return areValidIn(state) ? state.namespace(SystemNamespaces.order(namespace)) : Namespace.EMPTY;
     }
 
-    /** Before {@link Rules#ORDER} they can only have been planted. A bundle has no rules, and only records that counted. */
-    static boolean countIn(State state) {
+    /** The revision of the last change of the namespace's values or their order. */
+    public static long lastChange(State state, String namespace) {
+        return Math.max(state.namespace(namespace).revision(), of(state, namespace).revision());
+    }
+
+    /** Before {@link Rules#ORDER} records can only have been planted. A bundle has no rules, and only valid records. */
+    static boolean areValidIn(State state) {
         return state.settings().version() >= Rules.ORDER || !state.settings().isFounded();
     }
 
@@ -50,7 +55,7 @@ public final class OrderRecords {
         return records;
     }
 
-    /** Takes any records: it ends at a missing link or a cycle. */
+    /** Accepts damaged records too: it stops at a missing link or a cycle. */
     static KeyOrder decode(Namespace stored) {
         Map<String, String> records = stored.toMap();
         Set<String> unlinked = new TreeSet<>(records.keySet());

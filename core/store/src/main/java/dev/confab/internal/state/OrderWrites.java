@@ -27,24 +27,25 @@ public final class OrderWrites {
         return keys.hasCharacteristics(Spliterator.ORDERED) && !isNatural ? List.copyOf(values.keySet()) : List.of();
     }
 
-    /** Returns the assignment of values, and that of their order if one is needed. Without keys the order stays, unless nothing does. */
+    /**
+     * Returns the assignment of values, and that of their order if one is needed.
+     *
+     * @param keys those of the values in the order of their file; values without them leave the order as it is
+     */
     public static List<Assignment> with(State state, Assignment values, List<String> keys) {
-        return orderOf(state, values, keys).map(order -> List.of(values, order)).orElse(List.of(values));
-    }
-
-    private static Optional<Assignment> orderOf(State state, Assignment values, List<String> keys) {
         if (keys.isEmpty() && !values.values().isEmpty()) {
-            return Optional.empty();
+            return List.of(values);
         }
         // Under older rules there is nothing to replace.
-        return values.mode() == ImportMode.REPLACE && OrderRecords.countIn(state)
+        Optional<Assignment> order = values.mode() == ImportMode.REPLACE && OrderRecords.areValidIn(state)
                 ? Optional.of(replacing(state, values.namespace(), keys))
                 : merging(state, values.namespace(), keys);
+        return order.isPresent() ? List.of(values, order.get()) : List.of(values);
     }
 
     /**
-     * For a file of which only the changed values are written, perhaps later. Keys that it removes keep their places until then. No keys
-     * remove the order.
+     * For a file of which only the changed values are written, perhaps later. Keys that it removes keep their places until then. An
+     * empty list of keys removes the order.
      */
     public static Optional<Assignment> arranging(State state, String namespace, List<String> keys) {
         if (keys.isEmpty()) {

@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The present values and rules. */
@@ -30,8 +29,9 @@ public interface ValueMessages {
             @Json.Flag boolean ordered,
             Map<String, String> values) {
 
-        public Contents contents() {
-            return new Contents(sealed, ordered ? values : new TreeMap<>(values), Map.of());
+        /** A sorted map unless they have an order. */
+        public Map<String, String> valuesInOrder() {
+            return ordered ? values : new TreeMap<>(values);
         }
     }
 
@@ -55,10 +55,6 @@ public interface ValueMessages {
     record Contents(boolean isSealed, Map<String, String> values, Map<String, String> rules) {
 
         public static final Contents NONE = new Contents(false, Collections.emptySortedMap(), Map.of());
-
-        public boolean isOrdered() {
-            return !(values instanceof SortedMap);
-        }
     }
 
     record LayersView(String namespace, List<String> layers, List<String> sealedLayers, Map<String, String> values) {}

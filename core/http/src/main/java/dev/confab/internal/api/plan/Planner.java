@@ -138,7 +138,7 @@ public final class Planner {
     private Optional<List<String>> newOrder(String namespace, Contents present) {
         List<String> keys =
                 List.copyOf(files.values().getOrDefault(namespace, Map.of()).keySet());
-        OrderChange change = OrderChange.of(present, keys);
+        OrderChange change = OrderChange.of(present.values(), keys);
         if (change.kind() == OrderChange.Kind.NONE) {
             return Optional.empty();
         }
