@@ -174,7 +174,7 @@ public final class Transaction {
         return node.calls().answer(() -> context.write(command));
     }
 
-    /** Writes the records that differ from the present ones, so these must still be there. */
+    /** Gives the keys that order. It writes only the records that differ, on condition that the order is unchanged. */
     void arrange(String namespace, List<String> keys) {
         State state = node.replica().state();
         if (state.settings().version() < Rules.ORDER) {

@@ -44,13 +44,15 @@ final class ListRemoveCommand extends WriteCommand {
     @Override
     protected Report run(ClusterClient cluster) {
         cluster.requireList(namespace, name);
-        if (item == null) {
-            ApiRequest write = request("DELETE", "lists", namespace).withText("name", name);
-            return report(cluster, effectiveAt == null
-                    ? approval.write(cluster, program(), namespace, write)
-                    : cluster.write(write.withText("effectiveAt", PastMoment.instant(effectiveAt).toString()), List.of(namespace)));
+        if (item != null) {
+            ApiRequest write = request("POST", "renumberings", namespace).withText("name", name).with("without", item);
+            return report(cluster, cluster.write(write, List.of(namespace)));
         }
-        ApiRequest write = request("POST", "renumberings", namespace).withText("name", name).with("without", item);
-        return report(cluster, cluster.write(write, List.of(namespace)));
+        ApiRequest write = request("DELETE", "lists", namespace).withText("name", name);
+        if (effectiveAt == null) {
+            return report(cluster, approval.write(cluster, program(), namespace, write));
+        }
+        String time = PastMoment.instant(effectiveAt).toString();
+        return report(cluster, cluster.write(write.withText("effectiveAt", time), List.of(namespace)));
     }
 }

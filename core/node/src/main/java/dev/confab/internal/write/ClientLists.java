@@ -4,7 +4,7 @@ import dev.confab.internal.state.ListKeys;
 import java.util.List;
 import java.util.Map;
 
-/** The keys of lists, for a client that seals values itself and so sends keys instead of items. Pure. */
+/** What the command line, which may not use the state's package, needs of {@link ListKeys}: it seals values itself, so it sends keys. Pure. */
 public final class ClientLists {
 
     private ClientLists() {}

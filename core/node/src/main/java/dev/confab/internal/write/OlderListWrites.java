@@ -10,7 +10,7 @@ import dev.confab.model.RulesUpgradeRequiredException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes a {@link WholeList} for voters before {@link Rules#LISTS}: with all its removals, and only if these are still all. Pure. */
+/** Writes a {@link WholeList} for voters before {@link Rules#LISTS}: with explicit removals, on condition that the namespace is unchanged. Pure. */
 final class OlderListWrites {
 
     private OlderListWrites() {}
@@ -38,7 +38,7 @@ final class OlderListWrites {
         if (command instanceof Command.Checked checked) {
             return NodeChecks.guarded(new Command.Checked(completed, checked.looks(), checked.isForced()), guards);
         }
-        // As conditions if it can have some: voters check no looks of a command that changes nothing.
+        // Plain conditions if possible: voters skip the guards of a Checked command that changes nothing.
         if (completed instanceof Command.Update update) {
             return new Command.Update(
                     NodeChecks.both(update.conditions(), guards), update.operations(), update.onlyIfChanged());

@@ -15,7 +15,6 @@ import dev.confab.internal.text.NameList;
 import dev.confab.schema.Rule;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,7 +39,7 @@ public final class Planner {
     private final Map<String, Map<String, Optional<String>>> restored = new HashMap<>();
 
     private final Map<String, Map<String, Optional<String>>> promoted = new HashMap<>();
-    private final Map<String, Units> units = new HashMap<>();
+    private final Map<String, PendingKeys> pendingKeys = new HashMap<>();
     private final List<String> leftAlone = new ArrayList<>();
     private final List<String> schemasLeftAlone = new ArrayList<>();
     private final Map<String, List<String>> leftToRollouts = new TreeMap<>();
@@ -63,12 +62,10 @@ public final class Planner {
                 .filter(each -> each.phase().isOpen())
                 .toList();
         List<PendingView> pending = cluster.pending();
-        pending.forEach(each -> each.key().ifPresent(key -> restored.computeIfAbsent(
-                        each.namespace().orElseThrow(), any -> new HashMap<>())
-                .put(key, each.restores())));
-        open.stream().flatMap(Candidate::of).forEach(each -> promoted.computeIfAbsent(
-                        each.namespace(), any -> new HashMap<>())
-                .put(each.key(), each.value()));
+        for (PendingView each : pending) {
+            each.key().ifPresent(key -> in(restored, each.namespace().orElseThrow()).put(key, each.restores()));
+        }
+        open.stream().flatMap(Candidate::of).forEach(each -> in(promoted, each.namespace()).put(each.key(), each.value()));
         compareAll();
         pending.forEach(this::consider);
         open.forEach(this::consider);
@@ -107,7 +104,7 @@ public final class Planner {
 
     private void compare(String namespace, Contents present) {
         if (restored.containsKey(namespace) || promoted.containsKey(namespace)) {
-            units.put(namespace, unitsOf(namespace, present.values()));
+            pendingKeys.put(namespace, newPendingKeys(namespace, present.values()));
         }
         Map<String, @Nullable String> newRules = null;
         if (files.values().containsKey(namespace)
@@ -165,8 +162,8 @@ public final class Planner {
         String namespace = pending.namespace().orElseThrow();
         String key = pending.key().get();
         String temporary = pending.id() + " has a temporary value of " + pending.author() + " until " + pending.due();
-        if (units(namespace).isWantedAfter(key, restored.getOrDefault(namespace, Map.of()))) {
-            units(namespace).of(key).forEach(newValues(namespace)::remove);
+        if (pendingKeys(namespace).matchesFileAfterExpiry(key)) {
+            pendingKeys(namespace).withItsList(key).forEach(newValues(namespace)::remove);
             leftTemporary.add(pending.id());
             warnings.add(temporary + ", which stays; the files match the value that will be restored");
         } else if (isWritten(namespace, key)) {
@@ -184,8 +181,7 @@ public final class Planner {
                 .filter(each -> files.covers(each.namespace()))
                 .toList();
         List<Candidate> unwanted = candidates.stream()
-                .filter(each -> !units(each.namespace())
-                        .isWantedAfter(each.key(), promoted.getOrDefault(each.namespace(), Map.of())))
+                .filter(each -> !pendingKeys(each.namespace()).matchesFileAfterPromotion(each.key()))
                 .toList();
         if (rollout.fromPlan()
                 && rollout.namespaces().stream().allMatch(files::covers)
@@ -216,17 +212,20 @@ public final class Planner {
 
     /** Whether the plan writes that key, or another of its list. */
     private boolean isWritten(String namespace, String key) {
-        return units(namespace).of(key).stream().anyMatch(newValues(namespace)::containsKey);
+        return pendingKeys(namespace).withItsList(key).stream().anyMatch(newValues(namespace)::containsKey);
     }
 
-    private Units units(String namespace) {
-        return units.computeIfAbsent(namespace, any -> unitsOf(namespace, Map.of()));
+    private PendingKeys pendingKeys(String namespace) {
+        return pendingKeys.computeIfAbsent(namespace, any -> newPendingKeys(namespace, Map.of()));
     }
 
-    private Units unitsOf(String namespace, Map<String, String> present) {
-        Set<String> pending = new HashSet<>(restored.getOrDefault(namespace, Map.of()).keySet());
-        pending.addAll(promoted.getOrDefault(namespace, Map.of()).keySet());
-        return new Units(present, wanted(namespace), pending);
+    private PendingKeys newPendingKeys(String namespace, Map<String, String> present) {
+        return new PendingKeys(present, wanted(namespace), in(restored, namespace), in(promoted, namespace));
+    }
+
+    private static Map<String, Optional<String>> in(
+            Map<String, Map<String, Optional<String>>> byNamespace, String namespace) {
+        return byNamespace.computeIfAbsent(namespace, any -> new HashMap<>());
     }
 
     private boolean isInCharge(String namespace) {
