@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -37,9 +38,12 @@ public final class ConfigList {
      * @throws dev.confab.sealing.SealedException if this node cannot decrypt it
      */
     public List<String> items() {
-        return ListItems.texts(records())
-                .orElseThrow(() -> new IllegalStateException(
-                        "the items of " + list.name() + " must be texts, but have keys below them; call records()"));
+        List<Map<String, String>> records = records();
+        if (!records.stream().allMatch(item -> item.keySet().equals(Set.of("")))) {
+            throw new IllegalStateException(
+                    "the items of " + list.name() + " must be texts, but have keys below them; call records()");
+        }
+        return records.stream().flatMap(item -> item.values().stream()).toList();
     }
 
     /** For each item its keys, such as {@code port} or {@code tags[0]}, and their values; an item that is a text has the empty key. Throws as {@link #items}. */

@@ -6,6 +6,7 @@ import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.DryRunEvaluation;
+import dev.confab.internal.state.OutcomeWarnings;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.write.Encryption;
@@ -41,8 +42,6 @@ public record DryRun(
 
     private static final Attachments<DryRun, List<String>> ABORTED = new Attachments<>(List.of());
 
-    private static final Attachments<DryRun, List<String>> WARNINGS = new Attachments<>(List.of());
-
     public DryRun {
         differences = Collections.unmodifiableSortedMap(new TreeMap<>(differences));
     }
@@ -59,7 +58,7 @@ public record DryRun(
                 Optional.ofNullable(rehearsal.anyFailure()),
                 differences(dryRunEvaluation, encryption));
         if (dryRun.isAccepted()) {
-            WARNINGS.attach(dryRun, Warnings.of(dryRunEvaluation.result(), command));
+            OutcomeWarnings.attach(outcome.orElseThrow(), Warnings.of(dryRunEvaluation.result(), command));
         }
         return ABORTED.attach(dryRun, dryRunEvaluation.abortedRollouts());
     }
@@ -67,7 +66,7 @@ public record DryRun(
     /** Returns the same with the differences and the aborted rollouts of another. */
     DryRun withDifferencesOf(DryRun other) {
         return ABORTED.attach(
-                WARNINGS.attach(new DryRun(revision, outcome, failure, other.differences), warnings()),
+                new DryRun(revision, outcome, failure, other.differences),
                 isAccepted() ? other.abortedRollouts() : List.of());
     }
 
@@ -81,7 +80,7 @@ public record DryRun(
 
     /** The {@linkplain Outcome#warnings warnings} that the write would get; empty if it would be refused. */
     public List<String> warnings() {
-        return WARNINGS.of(this);
+        return outcome.map(Outcome::warnings).orElse(List.of());
     }
 
     /** Whether the write would be carried out, or need not be. */

@@ -91,7 +91,7 @@ record NamespaceImport(
     private Command.Assign command(int looks) {
         State state = node.replica().state();
         Command.Assign ofValues = mode == ImportMode.REPLACE
-                ? new Command.Assign(List.of(), List.of(new Assignment(namespace, mode, new TreeMap<>(values))))
+                ? Command.Assign.of(namespace, mode, values)
                 : merge(namespace, state.namespace(namespace), values, looks);
         Assignment assignment = ofValues.assignments().get(0);
         boolean mayRace = mode == ImportMode.MERGE

@@ -195,9 +195,9 @@ public final class Rollback {
             int keys = parts.getOrDefault(name, Set.of()).size();
             if (!SystemNamespaces.isReserved(name)) {
                 notes.put(name, new RollbackNote(then.revision(), keys).text());
-            }
-            if (keys == 0 && !SystemNamespaces.isReserved(name)) {
-                addOrder(name, then.revision(), conditions, assignments);
+                if (keys == 0) {
+                    addOrder(name, then.revision(), conditions, assignments);
+                }
             }
         });
         assignments.add(new Assignment(SystemNamespaces.ROLLBACKS, ImportMode.MERGE, notes));

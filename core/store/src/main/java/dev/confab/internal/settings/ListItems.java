@@ -10,8 +10,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -45,13 +43,6 @@ public final class ListItems {
             items.add(Collections.unmodifiableSortedMap(fields));
         }
         return List.copyOf(items);
-    }
-
-    /** Those items as texts; empty if one has keys below it. */
-    public static Optional<List<String>> texts(List<Map<String, String>> items) {
-        return items.stream().allMatch(item -> item.keySet().equals(Set.of("")))
-                ? Optional.of(items.stream().flatMap(item -> item.values().stream()).toList())
-                : Optional.empty();
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,14 +85,12 @@ public final class ListKeys {
 
     /** The indexes in brackets that the keys of that list have in the namespace, with repetitions. */
     public static List<Integer> indexesOf(Namespace namespace, String list) {
-        List<Integer> numbers = new ArrayList<>();
-        for (String key : namespace.hasIndexes() ? of(namespace, list) : List.<String>of()) {
-            Index index = indexIn(list, key);
-            if (index != null && index.isBracketed()) {
-                numbers.add(index.number());
-            }
-        }
-        return numbers;
+        List<String> keys = namespace.hasIndexes() ? of(namespace, list) : List.of();
+        return keys.stream()
+                .flatMap(key -> Stream.ofNullable(indexIn(list, key)))
+                .filter(Index::isBracketed)
+                .map(Index::number)
+                .toList();
     }
 
     /** Null if the key is no item of that list. */

@@ -95,7 +95,7 @@ public final class OrderWrites {
         return Optional.of(storing(state, namespace, merged(inUse, keys)));
     }
 
-    /** Whether these keys have this order already. So a file that only loses keys only removes, which no quota refuses. */
+    /** Whether these keys have this order already. A file that only loses keys then writes no records, so no quota refuses it. */
     private static boolean isStored(State state, String namespace, List<String> keys) {
         KeyOrder order = KeyOrder.of(state, namespace);
         Namespace values = state.namespace(namespace);
