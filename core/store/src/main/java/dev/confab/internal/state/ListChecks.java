@@ -9,13 +9,49 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** What voters refuse because of lists, from {@link Rules#LISTS} on. Pure. */
 public final class ListChecks {
+
+    /**
+     * The uniform names of the lists that have changed after a revision, at least of those that some keys belong to.
+     *
+     * @param reshaped those that have lost a key, or were written as one text
+     * @param written those of which a key was written
+     */
+    private record ChangedLists(Set<String> reshaped, Set<String> written) {
+
+        static ChangedLists since(long revision, Namespace namespace, List<String> keys) {
+            ChangedLists changed = new ChangedLists(new HashSet<>(), new HashSet<>());
+            namespace.tombstones().forEach((key, removed) -> {
+                if (removed.revision() > revision) {
+                    changed.reshaped.addAll(ListKeys.listsOf(key));
+                }
+            });
+            keys.stream().map(ListKeys::rootOf).distinct().flatMap(root -> namespace.related(root).stream()).forEach(key -> {
+                if (namespace.get(key).orElseThrow().revision() > revision) {
+                    changed.reshaped.add(KeyGroups.uniform(key));
+                    changed.written.addAll(ListKeys.listsOf(key));
+                }
+            });
+            return changed;
+        }
+
+        /** If the list has only gained items, and the operations only set some, a program is writing it item by item. */
+        boolean outdates(Collection<Operation> operations, WholeList list) {
+            String name = KeyGroups.uniform(list.name());
+            boolean onlySetsItems = operations.stream()
+                    .filter(list::has)
+                    .allMatch(each -> each.newValue() != null && ListKeys.indexIn(list.name(), each.key()) != null);
+            return reshaped.contains(name) || (written.contains(name) && !onlySetsItems);
+        }
+    }
 
     private ListChecks() {}
 
@@ -58,8 +94,9 @@ public final class ListChecks {
         keys.forEach((namespace, named) -> {
             BrokenLists lists = new BrokenLists(after, namespace, named);
             if (!lists.now().isEmpty() && new BrokenLists(before, namespace, named).now().isEmpty()) {
+                ChangedLists changed = ChangedLists.since(scheduled.revision(), before.namespace(namespace), named);
                 lists.with(dueAt(scheduled.due(), lists.scheduled().values(), namespace)).stream()
-                        .filter(broken -> isOutdated(before, broken, scheduled, operations))
+                        .filter(broken -> changed.outdates(operations, new WholeList(namespace, broken.name())))
                         .forEach(broken -> found.add(violation(broken, ListKeys.whole(broken.name()))));
             }
         });
@@ -75,25 +112,6 @@ public final class ListChecks {
                 .filter(each -> each.namespace().equals(namespace))
                 .forEach(each -> values.put(each.key(), each.newValue()));
         return values;
-    }
-
-    /** Whether the list has changed since the scheduling. New items do not count if the change only sets items: a program is appending them. */
-    private static boolean isOutdated(
-            State before, BrokenList broken, Pending.Scheduled scheduled, Collection<Operation> operations) {
-        Namespace namespace = before.namespace(broken.namespace());
-        WholeList list = new WholeList(broken.namespace(), broken.name());
-        boolean onlySetsItems = operations.stream()
-                .filter(list::has)
-                .allMatch(each -> each.newValue() != null && ListKeys.indexIn(list.name(), each.key()) != null);
-        List<String> newer = new ArrayList<>(ListKeys.of(namespace, list.name()));
-        newer.removeIf(key -> namespace.get(key).orElseThrow().revision() <= scheduled.revision()
-                || (onlySetsItems && ListKeys.indexIn(list.name(), key) != null));
-        namespace.tombstones().forEach((key, removed) -> {
-            if (removed.revision() > scheduled.revision() && ListKeys.isIn(list.name(), key)) {
-                newer.add(key);
-            }
-        });
-        return !newer.isEmpty();
     }
 
     private static Violation violation(BrokenList broken, String rule) {
