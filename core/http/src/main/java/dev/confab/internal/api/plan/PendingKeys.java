@@ -14,22 +14,14 @@ final class PendingKeys {
 
     private final Map<String, String> present;
     private final Map<String, String> wanted;
-    private final Map<String, Optional<String>> restored;
-    private final Map<String, Optional<String>> promoted;
     private final KeyGroups groups;
     private final Map<String, Set<String>> keysByList = new HashMap<>();
 
-    /** The last two have what expiries and promotions would bring; empty for a removal. */
-    PendingKeys(
-            Map<String, String> present,
-            Map<String, String> wanted,
-            Map<String, Optional<String>> restored,
-            Map<String, Optional<String>> promoted) {
+    /** @param pending the keys that are temporary or have candidates */
+    PendingKeys(Map<String, String> present, Map<String, String> wanted, Set<String> pending) {
         this.present = present;
         this.wanted = wanted;
-        this.restored = restored;
-        this.promoted = promoted;
-        List<Set<String>> sources = List.of(present.keySet(), wanted.keySet(), restored.keySet(), promoted.keySet());
+        List<Set<String>> sources = List.of(present.keySet(), wanted.keySet(), pending);
         this.groups = KeyGroups.of(sources);
         sources.stream().flatMap(Collection::stream).forEach(key -> {
             String group = groups.of(key);
@@ -44,15 +36,8 @@ final class PendingKeys {
         return keysByList.getOrDefault(groups.of(key), Set.of(key));
     }
 
-    boolean matchesFileAfterExpiry(String key) {
-        return matchesFileAfter(key, restored);
-    }
-
-    boolean matchesFileAfterPromotion(String key) {
-        return matchesFileAfter(key, promoted);
-    }
-
-    private boolean matchesFileAfter(String key, Map<String, Optional<String>> changes) {
+    /** Whether the key and its list are as the file says after those changes; empty removes. */
+    boolean matchesFileAfter(String key, Map<String, Optional<String>> changes) {
         return withItsList(key).stream()
                 .allMatch(one -> changes.getOrDefault(one, Optional.ofNullable(present.get(one)))
                         .equals(Optional.ofNullable(wanted.get(one))));

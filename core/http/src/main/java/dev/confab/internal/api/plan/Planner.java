@@ -15,6 +15,7 @@ import dev.confab.internal.text.NameList;
 import dev.confab.schema.Rule;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -162,7 +163,7 @@ public final class Planner {
         String namespace = pending.namespace().orElseThrow();
         String key = pending.key().get();
         String temporary = pending.id() + " has a temporary value of " + pending.author() + " until " + pending.due();
-        if (pendingKeys(namespace).matchesFileAfterExpiry(key)) {
+        if (pendingKeys(namespace).matchesFileAfter(key, in(restored, namespace))) {
             pendingKeys(namespace).withItsList(key).forEach(newValues(namespace)::remove);
             leftTemporary.add(pending.id());
             warnings.add(temporary + ", which stays; the files match the value that will be restored");
@@ -181,7 +182,7 @@ public final class Planner {
                 .filter(each -> files.covers(each.namespace()))
                 .toList();
         List<Candidate> unwanted = candidates.stream()
-                .filter(each -> !pendingKeys(each.namespace()).matchesFileAfterPromotion(each.key()))
+                .filter(each -> !pendingKeys(each.namespace()).matchesFileAfter(each.key(), in(promoted, each.namespace())))
                 .toList();
         if (rollout.fromPlan()
                 && rollout.namespaces().stream().allMatch(files::covers)
@@ -220,7 +221,9 @@ public final class Planner {
     }
 
     private PendingKeys newPendingKeys(String namespace, Map<String, String> present) {
-        return new PendingKeys(present, wanted(namespace), in(restored, namespace), in(promoted, namespace));
+        Set<String> pending = new HashSet<>(in(restored, namespace).keySet());
+        pending.addAll(in(promoted, namespace).keySet());
+        return new PendingKeys(present, wanted(namespace), pending);
     }
 
     private static Map<String, Optional<String>> in(
