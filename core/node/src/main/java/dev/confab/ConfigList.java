@@ -52,7 +52,9 @@ public final class ConfigList {
         boolean isSealed = context.node().replica().state().seals().covers(list.namespace());
         Encryption encryption = context.encryption();
         return ListItems.read(
-                list, values, (key, text) -> isSealed ? encryption.requirePlaintext(list.namespace(), key, text) : text);
+                list,
+                values,
+                (key, text) -> isSealed ? encryption.requirePlaintext(list.namespace(), key, text) : text);
     }
 
     /**
@@ -75,7 +77,9 @@ public final class ConfigList {
 
     /** Removes all its keys; the outcome is {@code Unchanged} if it has none. */
     public CompletableFuture<Outcome> remove() {
-        return new Transaction(context).removeList(list.namespace(), list.name()).commit();
+        return new Transaction(context)
+                .removeList(list.namespace(), list.name())
+                .commit();
     }
 
     /**

@@ -98,7 +98,8 @@ record NamespaceImport(
                 && ofValues.conditions().isEmpty()
                 && state.settings().version() >= Rules.LISTS;
         return new Command.Assign(
-                ofValues.conditions(), OrderWrites.with(state, mayRace ? WholeList.marked(assignment) : assignment, order));
+                ofValues.conditions(),
+                OrderWrites.with(state, mayRace ? WholeList.marked(assignment) : assignment, order));
     }
 
     static Command.Assign merge(String namespace, Namespace present, Map<String, String> values, int looks) {

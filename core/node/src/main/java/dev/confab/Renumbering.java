@@ -81,7 +81,10 @@ final class Renumbering {
         State state = node.replica().state();
         Namespace present = state.namespace(list.namespace());
         if (!keysIn(present).equals(seen)) {
-            long revision = seen.values().stream().mapToLong(VersionedValue::revision).max().orElse(0);
+            long revision = seen.values().stream()
+                    .mapToLong(VersionedValue::revision)
+                    .max()
+                    .orElse(0);
             return CompletableFuture.completedFuture(new Outcome.Conflict(
                     state.revision(), new Condition.Unchanged(list.namespace(), revision), present.revision()));
         }

@@ -223,8 +223,12 @@ public final class Rollback {
         Set<String> keys = parts.getOrDefault(name, Set.of());
         SortedMap<String, String> some = new TreeMap<>(all);
         if (!keys.isEmpty()) {
-            List<String> lists = keys.stream().map(ListKeys::listOfWhole).filter(Objects::nonNull).toList();
-            some.keySet().removeIf(key -> !keys.contains(key) && lists.stream().noneMatch(list -> ListKeys.isIn(list, key)));
+            List<String> lists = keys.stream()
+                    .map(ListKeys::listOfWhole)
+                    .filter(Objects::nonNull)
+                    .toList();
+            some.keySet()
+                    .removeIf(key -> !keys.contains(key) && lists.stream().noneMatch(list -> ListKeys.isIn(list, key)));
         }
         return some;
     }

@@ -178,7 +178,8 @@ public final class Transaction {
     void arrange(String namespace, List<String> keys) {
         State state = node.replica().state();
         if (state.settings().version() < Rules.ORDER) {
-            throw new RulesUpgradeRequiredException(Rules.ORDER, state.settings().version());
+            throw new RulesUpgradeRequiredException(
+                    Rules.ORDER, state.settings().version());
         }
         OrderWrites.arranging(state, namespace, keys).ifPresent(order -> {
             Namespace present = state.namespace(order.namespace());

@@ -82,7 +82,8 @@ final class ConfigListTest {
         Map<String, String> values =
                 IntStream.range(0, 25).boxed().collect(Collectors.toMap(i -> "list" + i + "[1]", i -> "x"));
 
-        ImportResult result = confab.map("app").importValues(values, ImportMode.REPLACE).join();
+        ImportResult result =
+                confab.map("app").importValues(values, ImportMode.REPLACE).join();
 
         assertThat(result.outcome().warnings()).hasSize(11).last().asString().startsWith("and 15 more");
     }
@@ -119,7 +120,8 @@ final class ConfigListTest {
     void shouldSealMovedItemsAgainOrRefuseWithoutTheKey() {
         SealKey key = TestSealKey.generate().key();
         confab.close();
-        confab = Confab.start(ConfabOptions.builder().unseal("own", key).build()).awaitReady(TestCluster.PATIENCE);
+        confab =
+                Confab.start(ConfabOptions.builder().unseal("own", key).build()).awaitReady(TestCluster.PATIENCE);
         for (String prefix : List.of("own", "foreign")) {
             confab.sealing(prefix).to(key.publicKey()).join();
             confab.map(prefix).list("tokens").put(List.of("a", "b", "c")).join();
@@ -130,7 +132,8 @@ final class ConfigListTest {
         confab.map("foreign").list("tokens").removeItem(2).join();
 
         assertThat(own.items()).containsExactly("b", "c");
-        assertThatThrownBy(() -> confab.map("foreign").list("tokens").removeItem(0)).isInstanceOf(SealedException.class);
+        assertThatThrownBy(() -> confab.map("foreign").list("tokens").removeItem(0))
+                .isInstanceOf(SealedException.class);
         assertThat(confab.map("foreign").size()).isEqualTo(2);
 
         own.put(List.of("x"), Duration.ofMillis(1)).join();
@@ -142,10 +145,20 @@ final class ConfigListTest {
         SealKey first = TestSealKey.generate().key();
         SealKey second = TestSealKey.generate().key();
         confab.close();
-        confab = Confab.start(ConfabOptions.builder().unseal("own", first).unseal("own", second).build()).awaitReady(TestCluster.PATIENCE);
+        confab = Confab.start(ConfabOptions.builder()
+                        .unseal("own", first)
+                        .unseal("own", second)
+                        .build())
+                .awaitReady(TestCluster.PATIENCE);
         confab.sealing("own").to(first.publicKey()).join();
         confab.map("own").list("tokens").put(List.of("a")).join();
-        String id = confab.rollout().put("own", "tokens[1]", "b").to(Audience.requests()).steps(Step.parse("10%")).paused().start().join();
+        String id = confab.rollout()
+                .put("own", "tokens[1]", "b")
+                .to(Audience.requests())
+                .steps(Step.parse("10%"))
+                .paused()
+                .start()
+                .join();
         confab.sealing("own").to(second.publicKey()).join();
 
         confab.sealing("own").reseal().join();
@@ -168,7 +181,8 @@ final class ConfigListTest {
         assertThat(map.put("errors[404]", "missing").join().warnings()).isEmpty();
 
         confab.map("broken").put("hosts[3]", "x").join();
-        assertThatThrownBy(() -> confab.schema("broken").set(Rule.wholeList("hosts")).join())
+        assertThatThrownBy(() ->
+                        confab.schema("broken").set(Rule.wholeList("hosts")).join())
                 .hasCauseInstanceOf(InvalidValueException.class);
     }
 
@@ -194,7 +208,8 @@ final class ConfigListTest {
 
         long revision = map.remove("hosts[0]").join().revision();
 
-        assertThat(confab.awaitApplied(revision, 1, TestCluster.PATIENCE).join().rejecting()).hasSize(1);
+        assertThat(confab.awaitApplied(revision, 1, TestCluster.PATIENCE).join().rejecting())
+                .hasSize(1);
         assertThat(servers.get().hosts()).containsExactly("a", "b");
     }
 
@@ -204,7 +219,8 @@ final class ConfigListTest {
         confab.map("app").list("hosts").put(List.of("x"), HOUR).join();
         confab.backup(home.resolve("backup"));
         confab.close();
-        ConfabOptions options = ConfabOptions.builder().dataDirectory(home.resolve("data")).build();
+        ConfabOptions options =
+                ConfabOptions.builder().dataDirectory(home.resolve("data")).build();
 
         Confab.restore(options, home.resolve("backup"));
         confab = Confab.start(options).awaitReady(TestCluster.PATIENCE);

@@ -98,7 +98,8 @@ final class FileOrderTest {
         long seen = write("b a c").revision();
         write("c b a");
 
-        assertThat(shop().importIfRevision(file("a c b"), ImportMode.REPLACE, seen).join())
+        assertThat(shop().importIfRevision(file("a c b"), ImportMode.REPLACE, seen)
+                        .join())
                 .isInstanceOf(Outcome.Conflict.class);
         assertThat(shop().rollback().to(seen).ifRevision(seen).commit().join()).isInstanceOf(Outcome.Conflict.class);
     }
@@ -163,7 +164,8 @@ final class FileOrderTest {
 
     @Test
     void shouldRollBackToLabelsThatAreOlderThanTheHistory() {
-        use(Confab.start(single("node").history(HistoryOptions.DEFAULT.commits(2)).build()));
+        use(Confab.start(
+                single("node").history(HistoryOptions.DEFAULT.commits(2)).build()));
         shop().label("sorted", write("a b c").revision()).join();
         shop().label("good", write("b a c").revision()).join();
         for (int i = 0; i < 6; i++) {

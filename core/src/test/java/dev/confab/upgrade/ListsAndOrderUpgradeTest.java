@@ -66,8 +66,13 @@ final class ListsAndOrderUpgradeTest {
         Path file = Files.writeString(home.resolve("app.properties"), UNSORTED);
 
         // Under rules 5, with a voter of 0.4.0.
-        patiently().ignoreExceptions().untilAsserted(() -> node.transferLeadership("node-0").join());
-        assertThat(map.importFile(file, ImportMode.REPLACE).join().outcome().warnings()).singleElement().asString().contains("order");
+        patiently()
+                .ignoreExceptions()
+                .untilAsserted(() -> node.transferLeadership("node-0").join());
+        assertThat(map.importFile(file, ImportMode.REPLACE).join().outcome().warnings())
+                .singleElement()
+                .asString()
+                .contains("order");
         hosts.put(List.of("a", "b", "c")).join();
         hosts.put(List.of("x", "y")).join();
         assertThatThrownBy(() -> hosts.put(List.of("t"), Duration.ofHours(1)).join())
@@ -94,7 +99,11 @@ final class ListsAndOrderUpgradeTest {
         assertThat(map.export(ConfigFormat.PROPERTIES)).isEqualTo(UNSORTED);
         hosts.put(List.of("a", "b")).join();
         hosts.put(List.of("t"), Duration.ofHours(1)).join();
-        node.transaction().removeList("app", "hosts").effectiveAt(Instant.now().plusSeconds(7_200)).commit().join();
+        node.transaction()
+                .removeList("app", "hosts")
+                .effectiveAt(Instant.now().plusSeconds(7_200))
+                .commit()
+                .join();
         awaitOld(node, "{a=2, hosts[0]=t, z=1} 3");
         hosts.put(List.of("u"), Duration.ofMillis(1)).join();
         awaitOld(node, "{a=2, hosts[0]=a, hosts[1]=b, z=1} 1");
@@ -144,10 +153,12 @@ final class ListsAndOrderUpgradeTest {
         }
 
         public static void main(String[] arguments) throws IOException {
-            try (Confab confab = Confab.start(options(0, Path.of(arguments[0]), List.of(arguments[1].split(",", -1))))) {
+            try (Confab confab =
+                    Confab.start(options(0, Path.of(arguments[0]), List.of(arguments[1].split(",", -1))))) {
                 BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
                 while (in.readLine() != null) {
-                    System.out.println(confab.map("app").toMap() + " " + confab.pending().size() + " " + confab.head());
+                    System.out.println(
+                            confab.map("app").toMap() + " " + confab.pending().size() + " " + confab.head());
                 }
             }
         }

@@ -95,7 +95,12 @@ final class RollingUpgradeTest {
 
     /** Proves that a voter and a follower that are too old for the rules disturb nobody, and take part again once they are upgraded. */
     @ParameterizedTest
-    @CsvSource({"0.1.0, the ledger failed", "0.2.0, Upgrade it to release 0.5.0", "0.3.0, Upgrade it to release 0.5.0", "0.4.0, Upgrade it to release 0.5.0"})
+    @CsvSource({
+        "0.1.0, the ledger failed",
+        "0.2.0, Upgrade it to release 0.5.0",
+        "0.3.0, Upgrade it to release 0.5.0",
+        "0.4.0, Upgrade it to release 0.5.0"
+    })
     void shouldGoOnWithNodesThatAreTooOldForTheRules(String version, String problem) throws IOException {
         // given
         Release released = Release.released(version);

@@ -49,7 +49,8 @@ public record Report(int exitCode, String text, String complaint, Map<String, ?>
     public static Report of(WriteView write) {
         Map<String, Object> json = Json.object("outcome", write.outcome(), "revision", write.revision());
         return switch (write.outcome()) {
-            case "committed" -> done("committed as revision " + write.revision() + "\n", json).withWarnings(write.warnings());
+            case "committed" ->
+                done("committed as revision " + write.revision() + "\n", json).withWarnings(write.warnings());
             case "unchanged" ->
                 done(write.warnings().isEmpty() ? "unchanged: it is so already\n" : "unchanged\n", json)
                         .withWarnings(write.warnings());

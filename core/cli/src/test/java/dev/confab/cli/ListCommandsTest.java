@@ -67,14 +67,18 @@ final class ListCommandsTest {
         done("list put records routes --file ~/config/gateway.yml");
         assertThat(done("list get records routes").out()).isEqualTo("routes[0].port=80\nroutes[1].port=81\n");
 
-        String id = done("list put records routes x --steps 10% --requests --paused").out().strip();
+        String id = done("list put records routes x --steps 10% --requests --paused")
+                .out()
+                .strip();
         done("rollout promote " + id);
         assertThat(node.map("records").toMap()).isEqualTo(Map.of("routes[0]", "x"));
 
         done("list put records routes --empty --for 1h");
         done("list remove records routes --at " + Instant.now().plusSeconds(9_000));
         done("list put records routes y --at " + Instant.now().plusSeconds(7_200));
-        assertThat(node.pending()).filteredOn(one -> one.namespaces().contains("records")).hasSize(4);
+        assertThat(node.pending())
+                .filteredOn(one -> one.namespaces().contains("records"))
+                .hasSize(4);
     }
 
     @ParameterizedTest
@@ -90,7 +94,8 @@ final class ListCommandsTest {
     void shouldWarnOfABrokenListWithACommandThatMendsIt(String namespace, String write, String defect, String mended) {
         done("list put " + namespace + " hosts a b c");
 
-        Ended broken = done(write.replace("2100", Instant.now().plusSeconds(3_600).toString()));
+        Ended broken =
+                done(write.replace("2100", Instant.now().plusSeconds(3_600).toString()));
         Ended mending = follow(broken);
 
         assertThat(broken.err()).contains("warning: the list hosts in " + namespace, defect);
@@ -105,14 +110,18 @@ final class ListCommandsTest {
 
         Ended appended = done("put spare hosts[2] c");
 
-        assertThat(appended.err()).contains("has a gap at hosts[1] at ", "when the temporary value spare:hosts[1] ends");
+        assertThat(appended.err())
+                .contains("has a gap at hosts[1] at ", "when the temporary value spare:hosts[1] ends");
         assertThat(follow(appended).err()).doesNotContain("warning");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"routes[0].port", "routes[1].port"})
     void shouldWarnOfAnItemThatHidesTheListOfALowerLayer(String key) {
-        node.map("layers").list("routes").put(List.of(Map.of("port", "1"), Map.of("port", "2"))).join();
+        node.map("layers")
+                .list("routes")
+                .put(List.of(Map.of("port", "1"), Map.of("port", "2")))
+                .join();
 
         Ended put = done("put layers/app " + key + " 3");
         follow(put);
@@ -148,7 +157,10 @@ final class ListCommandsTest {
         Ended plan = done("plan ~/config --in file --out ~/plan.json");
         Ended apply = done("apply ~/plan.json");
 
-        assertThat(List.of(plan.err(), apply.err(), done("status --check --wait 0s").out()))
+        assertThat(List.of(
+                        plan.err(),
+                        apply.err(),
+                        done("status --check --wait 0s").out()))
                 .allMatch(said -> said.contains("the list hosts in file has a gap at hosts[1]"))
                 .noneMatch(said -> said.contains("errors"));
     }
@@ -156,14 +168,18 @@ final class ListCommandsTest {
     @Test
     void shouldPlanAListAsOneThingBesideARolloutOrATemporaryItem() {
         git.write("merged.yml", "hosts: [a, b]").merge("merged", "");
-        String id = done("rollout start merged hosts[2]=c --steps 10% --requests --paused").out().strip();
+        String id = done("rollout start merged hosts[2]=c --steps 10% --requests --paused")
+                .out()
+                .strip();
 
         git.write("merged.yml", "hosts: [z]").merge("merged", "");
         assertThat(node.rollout(id).status().phase()).isEqualTo(RolloutPhase.ABORTED);
 
         done("list put merged hosts --empty --for 1h");
         git.merge("merged", "");
-        assertThat(node.map("merged").list("hosts").items()).as("the file has what comes back").isEmpty();
+        assertThat(node.map("merged").list("hosts").items())
+                .as("the file has what comes back")
+                .isEmpty();
 
         git.write("merged.yml", "hosts: [y]").merge("merged", "");
         assertThat(node.map("merged").toMap()).isEqualTo(Map.of("hosts[0]", "y"));

@@ -167,15 +167,31 @@ final class ListRuleTest {
         return switch (random.nextInt(mayBeShort ? 12 : 10)) {
             case 0 -> write("put " + items, () -> list.put(items));
             case 1 -> write("put " + items + " for " + time, () -> list.put(items, time));
-            case 2 -> write("schedule " + items + " in " + time, () -> in(time).putList(namespace, "hosts", items).commit());
-            case 3 -> write("schedule " + items + " for a time", () -> in(time).putList(namespace, "hosts", items, longTime()).commit());
+            case 2 ->
+                write(
+                        "schedule " + items + " in " + time,
+                        () -> in(time).putList(namespace, "hosts", items).commit());
+            case 3 ->
+                write(
+                        "schedule " + items + " for a time",
+                        () -> in(time).putList(namespace, "hosts", items, longTime())
+                                .commit());
             case 4 -> rollOut("roll out " + items, node.rollout().putList(namespace, "hosts", items));
-            case 5 -> write("merge " + items, () -> map.importValues(file, ImportMode.MERGE).thenApply(ImportResult::outcome));
-            case 6 -> write("replace " + items, () -> map.importValues(file, ImportMode.REPLACE).thenApply(ImportResult::outcome));
+            case 5 ->
+                write(
+                        "merge " + items,
+                        () -> map.importValues(file, ImportMode.MERGE).thenApply(ImportResult::outcome));
+            case 6 ->
+                write(
+                        "replace " + items,
+                        () -> map.importValues(file, ImportMode.REPLACE).thenApply(ImportResult::outcome));
             case 7 -> write("remove", list::remove);
             case 8 -> planAndApply(items, "--force");
             case 9 -> planAndApply(items, "--steps 10% --requests --paused");
-            case 10 -> write("roll the list back", () -> node.rollback().list(namespace, "hosts").to(past).commit());
+            case 10 ->
+                write(
+                        "roll the list back",
+                        () -> node.rollback().list(namespace, "hosts").to(past).commit());
             default -> write("roll all back", () -> map.rollback().to(past).commit());
         };
     }
@@ -190,12 +206,20 @@ final class ListRuleTest {
             case 0 -> write("put " + key, () -> map.putIfChanged(key, "x"));
             case 1 -> write("remove " + key, () -> map.remove(key));
             case 2 -> write("put " + key + " for " + time, () -> map.put(key, "t", time));
-            case 3 -> write("schedule " + key + " in " + time, () -> in(time).put(namespace, key, "s").commit());
-            case 4 -> write("schedule the removal of " + key + " in " + time, () -> in(time).remove(namespace, key).commit());
+            case 3 ->
+                write(
+                        "schedule " + key + " in " + time,
+                        () -> in(time).put(namespace, key, "s").commit());
+            case 4 ->
+                write(
+                        "schedule the removal of " + key + " in " + time,
+                        () -> in(time).remove(namespace, key).commit());
             case 5 -> rollOut("roll out " + key, node.rollout().put(namespace, key, "c"));
             default -> {
                 long past = Math.max(1, node.head().revision() - random.nextInt(4));
-                yield write("roll back " + key, () -> node.rollback().keys(namespace, key).to(past).commit());
+                yield write(
+                        "roll back " + key,
+                        () -> node.rollback().keys(namespace, key).to(past).commit());
             }
         };
     }
@@ -216,7 +240,9 @@ final class ListRuleTest {
     }
 
     private List<Pending> ownPending() {
-        return node.pending().stream().filter(one -> one.namespaces().contains(namespace)).toList();
+        return node.pending().stream()
+                .filter(one -> one.namespaces().contains(namespace))
+                .toList();
     }
 
     private Duration longTime() {
@@ -234,7 +260,10 @@ final class ListRuleTest {
 
     private List<String> rollOut(String what, Rollout rollout) {
         trace.add(what);
-        RolloutPreview preview = rollout.to(Audience.requests()).steps(Step.parse("10%")).paused().preview();
+        RolloutPreview preview = rollout.to(Audience.requests())
+                .steps(Step.parse("10%"))
+                .paused()
+                .preview();
         try {
             rollout.start().join();
         } catch (CompletionException e) {
@@ -258,10 +287,13 @@ final class ListRuleTest {
         State present = state();
         Set<List<String>> lists = new HashSet<>(Set.of(bound(present)));
         Rollouts.openIn(present, namespace)
-                .ifPresent(open -> lists.add(bound(
-                        after(present, Command.ControlRollout.byHand(open.id(), RolloutAction.PROMOTE), present.time()))));
+                .ifPresent(open -> lists.add(bound(after(
+                        present, Command.ControlRollout.byHand(open.id(), RolloutAction.PROMOTE), present.time()))));
         for (State state = present; !ScheduleIndex.pending(state, 1).isEmpty(); ) {
-            state = after(state, new Command.Tick(), ScheduleIndex.pending(state, 1).get(0).due());
+            state = after(
+                    state,
+                    new Command.Tick(),
+                    ScheduleIndex.pending(state, 1).get(0).due());
             lists.add(bound(state));
         }
         return lists;
@@ -270,7 +302,8 @@ final class ListRuleTest {
     private State after(State state, Command command, Instant time) {
         StateMachine machine = new StateMachine(state, new DecidedRequests(), new CommandParts(), 0);
         RequestId id = new RequestId(1, requests.incrementAndGet());
-        Request request = new Request(id, state.head().epoch(), state.revision(), new Cause("ann", "test", ""), command);
+        Request request =
+                new Request(id, state.head().epoch(), state.revision(), new Cause("ann", "test", ""), command);
         machine.apply(new BatchItem.Whole(request), time);
         return machine.state();
     }

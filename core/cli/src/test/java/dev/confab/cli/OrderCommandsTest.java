@@ -80,7 +80,9 @@ final class OrderCommandsTest {
 
     @Test
     void shouldPassTheCheckWhileNoOrderIsStored() {
-        node.map("old").importValues(Map.of("a", "1", "b", "1"), ImportMode.REPLACE).join();
+        node.map("old")
+                .importValues(Map.of("a", "1", "b", "1"), ImportMode.REPLACE)
+                .join();
 
         Ended check = git.write("old.yml", "{b: 1, a: 1}").run("plan ~/config --in old --check");
         git.merge("old", GRADUALLY);

@@ -173,7 +173,10 @@ public final class PlanCommand extends ClusterCommand {
                                 .with("aborts", plan.aborts())
                                 .with("leftTemporary", plan.leftTemporary())
                                 .with("abortedValues", view.abortedValues())
-                                .with("warnings", Stream.concat(view.warnings().stream(), dryRun.warnings().stream()).toList())
+                                .with(
+                                        "warnings",
+                                        Stream.concat(view.warnings().stream(), dryRun.warnings().stream())
+                                                .toList())
                                 .with("reordered", view.reordered()))
                 .with(RolloutNotices.ofDryRun(dryRun).without(plan.aborts()));
     }

@@ -32,13 +32,15 @@ final class RolloutOrders {
                     patch.order().filter(keys -> !keys.isEmpty() && movesNothing(namespace, keys, cluster, warn));
             patches.put(namespace, new NamespacePatch(Optional.empty(), Optional.empty(), order));
         });
-        boolean hasOrder = patches.values().stream().anyMatch(patch -> patch.order().isPresent());
+        boolean hasOrder =
+                patches.values().stream().anyMatch(patch -> patch.order().isPresent());
         return hasOrder ? Optional.of(new PatchBody(patches)) : Optional.empty();
     }
 
     private static boolean movesNothing(
             String namespace, List<String> keys, ClusterClient cluster, Consumer<String> warn) {
-        OrderChange.Kind kind = OrderChange.of(cluster.valuesInOrder(namespace), keys).kind();
+        OrderChange.Kind kind =
+                OrderChange.of(cluster.valuesInOrder(namespace), keys).kind();
         if (kind == OrderChange.Kind.MOVES) {
             throw new RefusedException("the plan changes the order of the keys of " + namespace
                     + ", which a rollout cannot; apply that change first, without --steps");

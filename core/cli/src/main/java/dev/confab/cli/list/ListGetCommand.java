@@ -53,7 +53,8 @@ final class ListGetCommand extends ClusterCommand {
     private String open(String key, String stored) {
         String value = program().keyFiles().open(namespace, key, stored);
         PublicSealKey.idOf(value).ifPresent(id -> {
-            throw new RefusedException(key + " of " + namespace + " is sealed to the key " + id + "; give it with --key-file");
+            throw new RefusedException(
+                    key + " of " + namespace + " is sealed to the key " + id + "; give it with --key-file");
         });
         return value;
     }

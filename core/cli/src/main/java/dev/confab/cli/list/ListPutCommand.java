@@ -51,7 +51,10 @@ final class ListPutCommand extends WriteCommand {
     @Parameters(index = "2..*", arity = "0..*", paramLabel = "ITEM")
     private List<String> items = List.of();
 
-    @Option(names = "--file", paramLabel = "FILE", description = "Take the list of that name from a configuration file.")
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "Take the list of that name from a configuration file.")
     private @Nullable Path file;
 
     @Option(names = "--empty", description = "Make it a list without items.")
@@ -78,7 +81,10 @@ final class ListPutCommand extends WriteCommand {
 
     @Override
     protected void prepare() {
-        if (Stream.of(!items.isEmpty(), file != null, isEmpty).filter(isGiven -> isGiven).count() != 1) {
+        if (Stream.of(!items.isEmpty(), file != null, isEmpty)
+                        .filter(isGiven -> isGiven)
+                        .count()
+                != 1) {
             throw new IllegalArgumentException("one of items, --file and --empty must be given");
         } else if (steps == null && options.isAnyGiven()) {
             throw new IllegalArgumentException(
@@ -97,7 +103,8 @@ final class ListPutCommand extends WriteCommand {
         cluster.requireList(namespace, name);
         Map<String, String> values = file == null ? ClientLists.flattened(name, items) : read(file);
         SealedOption.warnOfSealedTexts(program(), cluster, namespace, values);
-        Map<String, @Nullable String> changes = new TreeMap<>(cluster.sealIfNeeded(namespace, values, false).checked(false));
+        Map<String, @Nullable String> changes =
+                new TreeMap<>(cluster.sealIfNeeded(namespace, values, false).checked(false));
         changes.put(ClientLists.whole(name), null);
         if (steps != null) {
             Map<String, CandidatesBody> candidates = Map.of(namespace, new CandidatesBody(changes));
@@ -110,7 +117,8 @@ final class ListPutCommand extends WriteCommand {
                 Optional.ofNullable(value),
                 Optional.ofNullable(value == null ? null : expiresAfter).map(Duration::toString),
                 value == null)));
-        Optional<String> time = Optional.ofNullable(effectiveAt).map(PastMoment::instant).map(Instant::toString);
+        Optional<String> time =
+                Optional.ofNullable(effectiveAt).map(PastMoment::instant).map(Instant::toString);
         ApiRequest write = request("POST", "transactions").withBody(new TransactionBody(List.of(), body, false, time));
         return report(cluster, cluster.write(write, List.of(namespace)));
     }

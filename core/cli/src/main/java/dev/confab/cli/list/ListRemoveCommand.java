@@ -37,7 +37,8 @@ final class ListRemoveCommand extends WriteCommand {
     @Override
     protected void prepare() {
         if (effectiveAt != null && (item != null || wait.isGiven())) {
-            throw new IllegalArgumentException("--at is for a whole list and cannot be waited for; leave out --item and --wait");
+            throw new IllegalArgumentException(
+                    "--at is for a whole list and cannot be waited for; leave out --item and --wait");
         }
     }
 
@@ -45,7 +46,9 @@ final class ListRemoveCommand extends WriteCommand {
     protected Report run(ClusterClient cluster) {
         cluster.requireList(namespace, name);
         if (item != null) {
-            ApiRequest write = request("POST", "renumberings", namespace).withText("name", name).with("without", item);
+            ApiRequest write = request("POST", "renumberings", namespace)
+                    .withText("name", name)
+                    .with("without", item);
             return report(cluster, cluster.write(write, List.of(namespace)));
         }
         ApiRequest write = request("DELETE", "lists", namespace).withText("name", name);

@@ -115,7 +115,9 @@ public final class GetCommand extends ClusterCommand {
                 && cluster.list(namespace, key).stream()
                         .flatMap(list -> list.values().keySet().stream())
                         .anyMatch(item -> item.contains("["));
-        return isList ? ", but a list of that name; to read it: " + ShellLine.of("confab list get", namespace, key) : "";
+        return isList
+                ? ", but a list of that name; to read it: " + ShellLine.of("confab list get", namespace, key)
+                : "";
     }
 
     private String obstacle(String keyId) {

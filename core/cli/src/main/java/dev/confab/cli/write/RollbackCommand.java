@@ -48,7 +48,8 @@ public final class RollbackCommand extends WriteCommand {
         // A label is looked up now, since it may be moved while the question waits.
         String to = Objects.toString(cluster.labels(namespace).labels().get(fixed), fixed);
         lists.forEach(list -> cluster.requireList(namespace, list));
-        List<String> named = Stream.concat(keys.stream(), lists.stream().map(ClientLists::whole)).toList();
+        List<String> named = Stream.concat(keys.stream(), lists.stream().map(ClientLists::whole))
+                .toList();
         ApiRequest write = request("POST", "rollbacks", namespace)
                 .withBody(new RollbackBody(to, named.isEmpty() ? Optional.empty() : Optional.of(named), isWithRules));
         return isPreview

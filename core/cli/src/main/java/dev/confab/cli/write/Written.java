@@ -17,7 +17,8 @@ public record Written(Collection<String> namespaces, WriteView answer) {
     public static Written conflict(ClusterClient cluster, Collection<String> namespaces, long revision) {
         List<RolloutNotice> open = RolloutNotices.of(cluster, namespaces).open();
         return new Written(
-                namespaces, new WriteView(CONFLICT, revision, "", List.of(), List.of(), open, Optional.empty(), List.of()));
+                namespaces,
+                new WriteView(CONFLICT, revision, "", List.of(), List.of(), open, Optional.empty(), List.of()));
     }
 
     public static boolean isConflict(Problem problem) {

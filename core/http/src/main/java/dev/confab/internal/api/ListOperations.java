@@ -34,11 +34,13 @@ final class ListOperations {
         if (body.items().isPresent() == body.records().isPresent()) {
             throw new IllegalArgumentException("a list must have either items or records");
         }
-        List<?> items = body.items().isPresent() ? body.items().get() : body.records().orElseThrow();
+        List<?> items =
+                body.items().isPresent() ? body.items().get() : body.records().orElseThrow();
         String namespace = call.query().part("namespace");
         String name = call.query().require("name");
         Transaction transaction = call.author().transaction();
-        Write write = new Write(call).requireWrite(namespace, ListKeys.flattened(name, items).keySet());
+        Write write = new Write(call)
+                .requireWrite(namespace, ListKeys.flattened(name, items).keySet());
         call.query()
                 .find("expiresAfter")
                 .ifPresentOrElse(
@@ -50,11 +52,16 @@ final class ListOperations {
     static Record remove(Call call) {
         String namespace = call.query().part("namespace");
         Write write = new Write(call).requireWrite(namespace, List.of());
-        return commit(call, write, call.author().transaction().removeList(namespace, call.query().require("name")));
+        return commit(
+                call,
+                write,
+                call.author().transaction().removeList(namespace, call.query().require("name")));
     }
 
     private static Record commit(Call call, Write write, Transaction transaction) {
-        Conditions.of(call).revision().ifPresent(seen -> transaction.ifRevision(call.query().part("namespace"), seen));
+        Conditions.of(call)
+                .revision()
+                .ifPresent(seen -> transaction.ifRevision(call.query().part("namespace"), seen));
         call.query().find("effectiveAt").ifPresent(time -> transaction.effectiveAt(Query.time("effectiveAt", time)));
         return write.run(transaction::dryRun, transaction::commit);
     }
@@ -73,7 +80,8 @@ final class ListOperations {
 
     /** What a read of a missing key says. */
     static String noKey(Namespace values, String namespace, String key) {
-        boolean isList = values.value(key) == null && !ListKeys.indexesOf(values, key).isEmpty();
+        boolean isList =
+                values.value(key) == null && !ListKeys.indexesOf(values, key).isEmpty();
         return namespace + " has no key " + key + (isList ? ", but a list of that name; see GET /v1/lists" : "");
     }
 }

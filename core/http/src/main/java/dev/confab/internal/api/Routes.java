@@ -57,8 +57,12 @@ final class Routes {
                     WITH_BODY,
                     ListOperations::put),
             Route.json(
-                    "DELETE /v1/lists/{namespace}", WRITE_OR_DRY_RUN + " name effectiveAt", BLOCKING, ListOperations::remove),
-            Route.json("POST /v1/renumberings/{namespace}", WRITE + " name without", BLOCKING, ListOperations::renumber),
+                    "DELETE /v1/lists/{namespace}",
+                    WRITE_OR_DRY_RUN + " name effectiveAt",
+                    BLOCKING,
+                    ListOperations::remove),
+            Route.json(
+                    "POST /v1/renumberings/{namespace}", WRITE + " name without", BLOCKING, ListOperations::renumber),
             Route.json("POST /v1/transactions", WRITE_OR_DRY_RUN, WITH_BODY, Transactions::commit),
             Route.tagged("/v1/namespaces", "in contents after pageBytes", MEMORY, Reads::namespaces),
             Route.json("PATCH /v1/namespaces", WRITE_OR_DRY_RUN + " setByAll", WITH_BODY, Imports::patch),

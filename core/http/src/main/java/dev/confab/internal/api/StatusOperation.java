@@ -80,7 +80,9 @@ final class StatusOperation {
 
     /** These are no problems, which would fail a check: a map whose keys are numbers can look the same. */
     private static Stream<String> brokenLists(Call call) {
-        return BrokenLists.inStore(call.state()).stream().limit(BROKEN_LISTS_MAX).map(BrokenList::toString);
+        return BrokenLists.inStore(call.state()).stream()
+                .limit(BROKEN_LISTS_MAX)
+                .map(BrokenList::toString);
     }
 
     /** A command that has joined for a moment is not among the nodes that are asked. */

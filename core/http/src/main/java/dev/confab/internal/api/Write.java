@@ -205,7 +205,11 @@ final class Write {
 
     DryRunView dryRunAnswer(RolloutPreview preview) {
         return dryRunAnswer(
-                preview.failure().map(Problem::of), preview.changes(), List.of(), Optional.of(preview.plan()), List.of());
+                preview.failure().map(Problem::of),
+                preview.changes(),
+                List.of(),
+                Optional.of(preview.plan()),
+                List.of());
     }
 
     /** Adds to the answer the values that break forced rules. */

@@ -28,7 +28,8 @@ final class OrderRoutesTest extends SharedCluster {
     void shouldSaveTheOrderOfAnEditedText() {
         admin.send("PUT namespaces/prod/edited {'values':{'b':'1','a':'1'}}").is("200");
 
-        assertThat(admin.send("POST text-changes {'format':'yaml','before':'{b: 1, a: 1}','after':'{a: 1, z: 1, b: 1}'}")
+        assertThat(admin.send(
+                                "POST text-changes {'format':'yaml','before':'{b: 1, a: 1}','after':'{a: 1, z: 1, b: 1}'}")
                         .text())
                 .contains("\"order\":[\"a\",\"z\",\"b\"],\"moves\":true");
         admin.send("POST transactions {'changes':[{'namespace':'prod/edited','key':'z','value':'1'}],"

@@ -26,13 +26,16 @@ final class OlderListWrites {
         Edits.assignments(command).forEach(assignment -> lists.addAll(WholeList.in(assignment)));
         if (lists.isEmpty()) {
             return command;
-        } else if (command instanceof Command.Schedule || operations.stream().anyMatch(each -> isTemporary(each, lists))) {
-            throw new RulesUpgradeRequiredException(Rules.LISTS, state.settings().version());
+        } else if (command instanceof Command.Schedule
+                || operations.stream().anyMatch(each -> isTemporary(each, lists))) {
+            throw new RulesUpgradeRequiredException(
+                    Rules.LISTS, state.settings().version());
         }
         List<Condition> guards = lists.stream()
                 .map(WholeList::namespace)
                 .distinct()
-                .<Condition>map(name -> new Condition.Unchanged(name, state.namespace(name).revision()))
+                .<Condition>map(name ->
+                        new Condition.Unchanged(name, state.namespace(name).revision()))
                 .toList();
         Command completed = WholeList.completed(state, Command.Checked.unwrapped(command));
         if (command instanceof Command.Checked checked) {

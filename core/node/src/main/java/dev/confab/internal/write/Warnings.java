@@ -54,7 +54,8 @@ public final class Warnings {
     /** Returns the warnings as sentences, for a state that includes the command's commit. */
     public static List<String> of(State after, Command command) {
         List<String> warnings = new ArrayList<>();
-        namedKeys(after, command).forEach((namespace, keys) -> warnings.addAll(ofLists(after, command, namespace, keys)));
+        namedKeys(after, command)
+                .forEach((namespace, keys) -> warnings.addAll(ofLists(after, command, namespace, keys)));
         warnings.addAll(ofOrders(after, command));
         int omitted = warnings.size() - WARNINGS_MAX;
         if (omitted > 0) {
@@ -81,7 +82,8 @@ public final class Warnings {
         Edits.forEach(command, (place, key, value) -> {
             String namespace = SystemNamespaces.isPending(place) ? SystemNamespaces.subject(place) : place;
             boolean mayNameList = isRollback && value == null;
-            if (!SystemNamespaces.isReserved(namespace) && (mayNameList || mayBeInList(after.namespace(namespace), key))) {
+            if (!SystemNamespaces.isReserved(namespace)
+                    && (mayNameList || mayBeInList(after.namespace(namespace), key))) {
                 named.computeIfAbsent(namespace, any -> new HashMap<>()).put(key, value);
             }
         });
@@ -132,7 +134,8 @@ public final class Warnings {
 
     private static String advice(String namespace, String list, boolean isRollback) {
         return isRollback
-                ? "to roll it back: " + ShellLine.of("confab rollback", namespace) + ShellLine.of(" --list", list) + " --to MOMENT"
+                ? "to roll it back: " + ShellLine.of("confab rollback", namespace) + ShellLine.of(" --list", list)
+                        + " --to MOMENT"
                 : "to remove it: " + ShellLine.of("confab list remove", namespace, list);
     }
 }

@@ -50,7 +50,8 @@ final class OlderListWritesTest {
         Map<String, String> values = size == 0 ? Map.of() : Map.of("hosts[0]", "x");
         CompletableFuture<Void> gate = second.hold();
         CompletableFuture<Outcome> late = second.write(update(values, null));
-        first.write(update(ListKeys.flattened("hosts", List.of("a", "b", "c")), null)).join();
+        first.write(update(ListKeys.flattened("hosts", List.of("a", "b", "c")), null))
+                .join();
 
         gate.complete(null);
 
@@ -61,7 +62,8 @@ final class OlderListWritesTest {
     @Test
     void shouldAskForTheUpgradeBeforeATemporaryOrScheduledList() {
         Command.Update temporary = update(Map.of("hosts[0]", "x"), Duration.ofHours(1));
-        Command scheduled = new Command.Schedule(List.of(), update(Map.of(), null).operations(), Instant.now());
+        Command scheduled =
+                new Command.Schedule(List.of(), update(Map.of(), null).operations(), Instant.now());
 
         for (Command command : List.of(temporary, scheduled)) {
             assertThatThrownBy(() -> first.write(command).join())

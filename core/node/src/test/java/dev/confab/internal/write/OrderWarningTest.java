@@ -14,7 +14,10 @@ final class OrderWarningTest {
 
     @Test
     void shouldNoteOnlyAnOrderThatTheRulesCannotStore() {
-        assertThat(warnings(Rules.ORDER - 1, "b", "a")).singleElement().asString().contains("shop", "upgrade-rules");
+        assertThat(warnings(Rules.ORDER - 1, "b", "a"))
+                .singleElement()
+                .asString()
+                .contains("shop", "upgrade-rules");
         assertThat(warnings(Rules.ORDER - 1, "a", "b")).isEmpty();
         assertThat(warnings(Rules.ORDER, "b", "a")).isEmpty();
     }

@@ -59,7 +59,10 @@ public final class Unflattener {
             prefix = step == 0 ? segment.name() : prefix + segment.suffix();
             boolean isLeaf = step == entry.path().size() - 1;
             Branch last = siblings.isEmpty() ? null : siblings.get(siblings.size() - 1);
-            if (isLeaf || last == null || last.value() != null || !last.segment().equals(segment)) {
+            if (isLeaf
+                    || last == null
+                    || last.value() != null
+                    || !last.segment().equals(segment)) {
                 last = new Branch(segment, prefix, isLeaf ? value : null, new ArrayList<>());
                 siblings.add(last);
             }
@@ -78,7 +81,8 @@ public final class Unflattener {
         if (tree.isPresent()) {
             entries.put(name, tree.get());
         } else {
-            branch.children().forEach(child -> put(entries, name + child.segment().suffix(), child));
+            branch.children()
+                    .forEach(child -> put(entries, name + child.segment().suffix(), child));
         }
     }
 

@@ -147,7 +147,9 @@ public final class LayeredValues {
     public List<Namespace> orders() {
         List<Namespace> known = orders;
         if (known == null) {
-            known = namespaces().stream().map(name -> OrderRecords.of(state, name)).toList();
+            known = namespaces().stream()
+                    .map(name -> OrderRecords.of(state, name))
+                    .toList();
             orders = known;
         }
         return known;

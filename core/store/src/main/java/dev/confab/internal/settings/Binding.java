@@ -350,7 +350,9 @@ final class Binding<T> extends SettingUpdater<T> {
 
     private boolean hasOnlyAnotherOrder(Map<String, String> now) {
         Map<String, String> before = texts;
-        return before != null && before.equals(now) && !List.copyOf(before.keySet()).equals(List.copyOf(now.keySet()));
+        return before != null
+                && before.equals(now)
+                && !List.copyOf(before.keySet()).equals(List.copyOf(now.keySet()));
     }
 
     /** A generated password may look like a placeholder by chance, and nobody sees what became of it. */

@@ -39,7 +39,8 @@ public final class ListItems {
         List<Map<String, String>> items = new ArrayList<>();
         for (Map<String, String> item : byIndex.values()) {
             SortedMap<String, String> fields = new TreeMap<>();
-            item.forEach((rest, key) -> fields.put(rest.startsWith(".") ? rest.substring(1) : rest, valueOf.apply(key)));
+            item.forEach(
+                    (rest, key) -> fields.put(rest.startsWith(".") ? rest.substring(1) : rest, valueOf.apply(key)));
             items.add(Collections.unmodifiableSortedMap(fields));
         }
         return List.copyOf(items);
@@ -56,7 +57,8 @@ public final class ListItems {
             ListKeys.Index index = ListKeys.indexIn(list, key);
             String other = index == null
                     ? null
-                    : items.computeIfAbsent(index.number(), any -> new TreeMap<>()).put(index.rest(), key);
+                    : items.computeIfAbsent(index.number(), any -> new TreeMap<>())
+                            .put(index.rest(), key);
             if (other != null) {
                 throw new IllegalStateException(
                         "the list " + list + " has both " + other + " and " + key + "; remove one of them");

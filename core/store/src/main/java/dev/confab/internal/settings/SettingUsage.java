@@ -86,7 +86,8 @@ public final class SettingUsage {
         return rejections.first((updater, rejection) -> rejection.revision() == revision
                 || concerned.contains(updater.binding())
                         && (updater.binding().view().present().value(rejection.key()) == null
-                                || (rejection.key().contains("[") && roots.contains(Namespace.rootOf(rejection.key())))));
+                                || (rejection.key().contains("[")
+                                        && roots.contains(Namespace.rootOf(rejection.key())))));
     }
 
     private Stream<Binding<?>> concerned(String namespace, Collection<String> keys) {

@@ -55,7 +55,8 @@ public final class BrokenLists {
     /** The lists of all namespaces that are broken now. Takes time in proportion to the keys of those that have lists. */
     public static List<BrokenList> inStore(State state) {
         return state.namespaceNames().stream()
-                .filter(name -> !SystemNamespaces.isReserved(name) && state.namespace(name).hasIndexes())
+                .filter(name -> !SystemNamespaces.isReserved(name)
+                        && state.namespace(name).hasIndexes())
                 .flatMap(name -> ofAll(state, name).now().stream())
                 .toList();
     }
@@ -63,7 +64,9 @@ public final class BrokenLists {
     /** Throws an {@link IllegalStateException} if the list with those keys is broken. Lists in its items may be. */
     public static void requireWhole(WholeList list, Collection<String> keys) {
         for (ListShape shape : ListShape.of(keys)) {
-            BrokenList broken = KeyGroups.uniform(shape.name()).equals(KeyGroups.uniform(list.name())) ? shape.asBroken(list.namespace()) : null;
+            BrokenList broken = KeyGroups.uniform(shape.name()).equals(KeyGroups.uniform(list.name()))
+                    ? shape.asBroken(list.namespace())
+                    : null;
             if (broken != null) {
                 throw new IllegalStateException(broken.toString());
             }
@@ -101,7 +104,9 @@ public final class BrokenLists {
     List<BrokenList> whenDue() {
         List<BrokenList> found = new ArrayList<>();
         State future = withPendingOnly();
-        int keys = roots.stream().mapToInt(root -> state.namespace(namespace).related(root).size()).sum();
+        int keys = roots.stream()
+                .mapToInt(root -> state.namespace(namespace).related(root).size())
+                .sum();
         int tries = Math.min(EVENTS_MAX, 1 + KEY_READS_MAX / (1 + keys));
         for (int i = 0; i < tries; i++) {
             Pending next = ScheduleIndex.pending(future, 1).stream().findFirst().orElse(null);
@@ -109,7 +114,8 @@ public final class BrokenLists {
                 break;
             }
             Evaluation tick = Evaluation.ofTick(future, next.due());
-            Namespace tried = Objects.requireNonNullElse(tick.attempted(), tick.after()).namespace(namespace);
+            Namespace tried =
+                    Objects.requireNonNullElse(tick.attempted(), tick.after()).namespace(namespace);
             future = tick.after();
             boolean isDropped = tried.revision() != future.namespace(namespace).revision();
             boolean isLastOfItsTime = ScheduleIndex.of(future).dueBy(next.due()) == 0;
@@ -183,7 +189,9 @@ public final class BrokenLists {
             if (lower != null
                     && written.containsAll(ListKeys.of(state.namespace(namespace), name))
                     && ListKeys.of(state.namespace(lower), name).size()
-                            > written.stream().filter(key -> ListKeys.isIn(name, key)).count()) {
+                            > written.stream()
+                                    .filter(key -> ListKeys.isIn(name, key))
+                                    .count()) {
                 found.add(BrokenList.hiding(namespace, name, lower));
             }
         }

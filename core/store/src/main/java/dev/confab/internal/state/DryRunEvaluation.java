@@ -49,7 +49,12 @@ public record DryRunEvaluation(
                 .filter(id -> stillOpen.value(id) == null)
                 .toList();
         return new DryRunEvaluation(
-                state, decision, attempt == null ? List.of() : attempt.changes(), evaluation.attempted(), evaluation.after(), aborted);
+                state,
+                decision,
+                attempt == null ? List.of() : attempt.changes(),
+                evaluation.attempted(),
+                evaluation.after(),
+                aborted);
     }
 
     /** Returns the same with the denial as its decision, if the voters would deny that caller the command. */

@@ -61,7 +61,8 @@ final class Evaluation {
     /** Returns the next tick at that time, decided. */
     static Evaluation ofTick(State state, Instant time) {
         Cause cause = new Cause("tick", "tick", "");
-        Request tick = new Request(new RequestId(0, 0), state.head().epoch(), state.revision(), cause, new Command.Tick());
+        Request tick =
+                new Request(new RequestId(0, 0), state.head().epoch(), state.revision(), cause, new Command.Tick());
         Evaluation evaluation = new Evaluation(state, tick, cause, time);
         var unused = evaluation.applied();
         return evaluation;
@@ -352,7 +353,8 @@ final class Evaluation {
         List<Change> changes = new ArrayList<>();
         assign.assignments().forEach(assignment -> addChanges(assignment, changes));
         if (knowsLists()) {
-            boolean isOfFiles = assign.assignments().stream().noneMatch(each -> SystemNamespaces.isNote(each.namespace()));
+            boolean isOfFiles =
+                    assign.assignments().stream().noneMatch(each -> SystemNamespaces.isNote(each.namespace()));
             assign.assignments().forEach(each -> changes.addAll(Expiries.endedRemovals(before, each, isOfFiles)));
         }
         boolean isNothing = changes.stream().allMatch(change -> SystemNamespaces.isNote(change.namespace()));

@@ -1,6 +1,5 @@
 package dev.confab.internal.state;
 
-import dev.confab.internal.gossip.transport.tls.Expiry;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
@@ -65,7 +64,8 @@ final class Expiries {
     /** The lists that are replaced as a whole and for a time, by their uniform names. */
     private static Map<WholeList, Duration> temporaryLists(Collection<Operation> operations) {
         Set<WholeList> whole = new HashSet<>();
-        WholeList.in(operations).forEach(list -> whole.add(new WholeList(list.namespace(), KeyGroups.uniform(list.name()))));
+        WholeList.in(operations)
+                .forEach(list -> whole.add(new WholeList(list.namespace(), KeyGroups.uniform(list.name()))));
         Map<WholeList, Duration> temporary = new HashMap<>();
         for (Operation operation : operations) {
             Duration expiresAfter = operation instanceof Operation.Put put ? put.expiresAfter() : null;
@@ -78,7 +78,11 @@ final class Expiries {
 
     /** That of the outermost temporary list that the key is in; null if there is none. */
     private static @Nullable Duration durationOf(Operation operation, Map<WholeList, Duration> temporary) {
-        return listsOf(operation).filter(temporary::containsKey).findFirst().map(temporary::get).orElse(null);
+        return listsOf(operation)
+                .filter(temporary::containsKey)
+                .findFirst()
+                .map(temporary::get)
+                .orElse(null);
     }
 
     private static Stream<WholeList> listsOf(Operation operation) {
@@ -129,7 +133,9 @@ final class Expiries {
         for (Operation operation : operations) {
             Namespace entries = before.namespace(operation.namespace());
             VersionedValue cancelled = entries.lookup(operation.key());
-            if (SystemNamespaces.isExpiry(operation.namespace()) && cancelled != null && !siblings.contains(operation)) {
+            if (SystemNamespaces.isExpiry(operation.namespace())
+                    && cancelled != null
+                    && !siblings.contains(operation)) {
                 String root = Namespace.rootOf(operation.key());
                 Namespace values = before.namespace(SystemNamespaces.subject(operation.namespace()));
                 KeyGroups groups = KeyGroups.of(List.of(entries.related(root), values.related(root)));

@@ -53,7 +53,9 @@ public final class KeyOrder {
     public static Map<String, String> values(State state, String namespace) {
         Namespace values = state.namespace(namespace);
         KeyOrder order = of(state, namespace);
-        return order.isEmpty() ? values.toMap() : values.toMap(order.sort(values.values().keys()));
+        return order.isEmpty()
+                ? values.toMap()
+                : values.toMap(order.sort(values.values().keys()));
     }
 
     /**

@@ -34,12 +34,16 @@ public final class ListChecks {
                     changed.reshaped.addAll(ListKeys.listsOf(key));
                 }
             });
-            keys.stream().map(ListKeys::rootOf).distinct().flatMap(root -> namespace.related(root).stream()).forEach(key -> {
-                if (namespace.get(key).orElseThrow().revision() > revision) {
-                    changed.reshaped.add(KeyGroups.uniform(key));
-                    changed.written.addAll(ListKeys.listsOf(key));
-                }
-            });
+            keys.stream()
+                    .map(ListKeys::rootOf)
+                    .distinct()
+                    .flatMap(root -> namespace.related(root).stream())
+                    .forEach(key -> {
+                        if (namespace.get(key).orElseThrow().revision() > revision) {
+                            changed.reshaped.add(KeyGroups.uniform(key));
+                            changed.written.addAll(ListKeys.listsOf(key));
+                        }
+                    });
             return changed;
         }
 
@@ -89,11 +93,13 @@ public final class ListChecks {
     static @Nullable Decision refuseOutdated(
             State before, State after, Pending.Scheduled scheduled, Collection<Operation> operations) {
         Map<String, List<String>> keys = new TreeMap<>();
-        operations.forEach(each -> keys.computeIfAbsent(each.namespace(), any -> new ArrayList<>()).add(each.key()));
+        operations.forEach(each ->
+                keys.computeIfAbsent(each.namespace(), any -> new ArrayList<>()).add(each.key()));
         Violations found = new Violations();
         keys.forEach((namespace, named) -> {
             BrokenLists lists = new BrokenLists(after, namespace, named);
-            if (!lists.now().isEmpty() && new BrokenLists(before, namespace, named).now().isEmpty()) {
+            if (!lists.now().isEmpty()
+                    && new BrokenLists(before, namespace, named).now().isEmpty()) {
                 ChangedLists changed = ChangedLists.since(scheduled.revision(), before.namespace(namespace), named);
                 lists.with(dueAt(scheduled.due(), lists.scheduled().values(), namespace)).stream()
                         .filter(broken -> changed.outdates(operations, new WholeList(namespace, broken.name())))

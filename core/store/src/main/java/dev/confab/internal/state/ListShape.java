@@ -54,8 +54,7 @@ final class ListShape {
     /** Whether it begins at 0 or 1, or had a first item that was removed. {@code errors[404]} is a map. */
     boolean looksLikeList(Namespace namespace) {
         ListKeys.Index first = Objects.requireNonNull(bracketed.get(bracketed.firstKey()));
-        return first.number() <= 1
-                || namespace.tombstones().get(ListKeys.item(first.list(), 0) + first.rest()) != null;
+        return first.number() <= 1 || namespace.tombstones().get(ListKeys.item(first.list(), 0) + first.rest()) != null;
     }
 
     /** What is wrong with it as a list; null if it is whole. */

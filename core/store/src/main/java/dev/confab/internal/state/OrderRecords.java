@@ -30,7 +30,8 @@ public final class OrderRecords {
 
     /** The revision of the last change of the namespace's values or their order. */
     public static long lastChange(State state, String namespace) {
-        return Math.max(state.namespace(namespace).revision(), of(state, namespace).revision());
+        return Math.max(
+                state.namespace(namespace).revision(), of(state, namespace).revision());
     }
 
     /** Before {@link Rules#ORDER} records can only have been planted. A bundle has no rules, and only valid records. */

@@ -177,8 +177,8 @@ public final class State {
         PersistentMap.Edit<Namespace> bare = PersistentMap.<Namespace>empty().edit();
         namespaces.forEach((name, namespace) -> {
             boolean isSeal = SystemNamespaces.isSealRecord(name) && !seals().isEmpty();
-            boolean isOrder =
-                    SystemNamespaces.isOrder(name) && OrderRecords.of(this, SystemNamespaces.subject(name)).size() > 0;
+            boolean isOrder = SystemNamespaces.isOrder(name)
+                    && OrderRecords.of(this, SystemNamespaces.subject(name)).size() > 0;
             if (namespace.size() > 0 && (isSeal || isOrder || !SystemNamespaces.isReserved(name))) {
                 bare.put(name, namespace.withoutHistory());
             }

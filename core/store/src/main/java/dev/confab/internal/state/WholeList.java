@@ -115,7 +115,9 @@ public record WholeList(String namespace, String name) {
                     .add(KeyGroups.uniform(list.name));
         }
         namesByRoot.forEach((root, names) -> Stream.of(
-                        root.namespace, SystemNamespaces.expiry(root.namespace), SystemNamespaces.candidates(root.namespace))
+                        root.namespace,
+                        SystemNamespaces.expiry(root.namespace),
+                        SystemNamespaces.candidates(root.namespace))
                 .flatMap(place -> state.namespace(place).related(root.name).stream())
                 .filter(key -> ListKeys.isInAny(names, key))
                 .forEach(key -> action.accept(root.namespace, key)));

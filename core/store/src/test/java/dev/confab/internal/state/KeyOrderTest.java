@@ -121,7 +121,8 @@ final class KeyOrderTest {
 
         assertThat(send(ANN, file(ImportMode.REPLACE, "b a")).isCarriedOut()).isTrue();
         assertThat(send(ANN, new Command.Assign(List.of(), List.of(other))).decision())
-                .asString().contains("was denied");
+                .asString()
+                .contains("was denied");
     }
 
     @Test

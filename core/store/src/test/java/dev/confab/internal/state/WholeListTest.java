@@ -34,7 +34,8 @@ final class WholeListTest {
     @CsvSource({"5, 5", "6, 3"})
     void shouldRemoveTheOtherKeysOfAWholeListInAnySpelling(int rules, int left) {
         client = Client.foundedWithRules(rules);
-        List.of("hosts[0]", "Hosts[1].port", "hosts", "hosts.timeout", "hostsFile").forEach(key -> client.put(key, "old"));
+        List.of("hosts[0]", "Hosts[1].port", "hosts", "hosts.timeout", "hostsFile")
+                .forEach(key -> client.put(key, "old"));
 
         put(null, "a");
 
@@ -60,7 +61,8 @@ final class WholeListTest {
         List.of("Hosts[0]", "Hosts[1]", "ports[0]", "ports[1]").forEach(key -> client.put(key, "old"));
         List<Operation> operations = new ArrayList<>();
         HOSTS.replace(operations, ListKeys.flattened("hosts", List.of("new")), Duration.ofMinutes(5));
-        new WholeList(SHOP, "ports").replace(operations, ListKeys.flattened("ports", List.of("new")), Duration.ofDays(1));
+        new WholeList(SHOP, "ports")
+                .replace(operations, ListKeys.flattened("ports", List.of("new")), Duration.ofDays(1));
         client.send(new Command.Update(List.of(), operations, false));
 
         client.sendAt(LATER, new Command.Tick());
@@ -84,7 +86,8 @@ final class WholeListTest {
     void shouldAbortARolloutIfItsListChanges(int rules, String changed, boolean staysOpen) {
         client = Client.foundedWithRules(rules);
         put(null, "a", "b");
-        client.send(Client.rollout(new Operation.Put(SHOP, "hosts[2]", "c"), new Operation.Put(SHOP, "errors[404]", "e")));
+        client.send(
+                Client.rollout(new Operation.Put(SHOP, "hosts[2]", "c"), new Operation.Put(SHOP, "errors[404]", "e")));
 
         client.put(changed, "x");
 
@@ -98,7 +101,8 @@ final class WholeListTest {
         put(null, "a", "b");
         schedule("hosts[2]");
         client.remove("hosts[1]");
-        List<BrokenList> foreseen = BrokenLists.ofAll(client.machine.state(), SHOP).all();
+        List<BrokenList> foreseen =
+                BrokenLists.ofAll(client.machine.state(), SHOP).all();
 
         client.sendAt(LATER, new Command.Tick());
 
@@ -171,12 +175,15 @@ final class WholeListTest {
         List<String> parts = List.of(" ", "a", ".", "[", "]", "[0]", "[1]", "[2]", "[..]", ".1", "-");
         client.send(Client.update(new Operation.Put(SystemNamespaces.schema(SHOP), "a*[..]", "")));
         for (int step = 1; step <= 1_000; step++) {
-            String key = random.ints(1 + random.nextInt(3), 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
+            String key = random.ints(1 + random.nextInt(3), 0, parts.size())
+                    .mapToObj(parts::get)
+                    .collect(Collectors.joining());
             if (key.isBlank()) {
                 continue;
             }
             Duration time = random.nextBoolean() ? null : Duration.ofSeconds(5);
-            Operation operation = random.nextBoolean() ? new Operation.Put(SHOP, key, "x", time) : new Operation.Remove(SHOP, key);
+            Operation operation =
+                    random.nextBoolean() ? new Operation.Put(SHOP, key, "x", time) : new Operation.Remove(SHOP, key);
             Instant now = NOON.plusSeconds(10L + step);
             Command command = switch (random.nextInt(5)) {
                 case 0 -> new Command.Schedule(List.of(), List.of(operation), now.plusSeconds(random.nextInt(30)));
@@ -207,9 +214,11 @@ final class WholeListTest {
     @Test
     void shouldTryNoMoreThanTheFirstPendingChanges() {
         IntStream.range(0, BrokenLists.EVENTS_MAX).forEach(i -> schedule("hosts[0]"));
-        client.send(new Command.Schedule(List.of(), List.of(new Operation.Put(SHOP, "hosts[5]", "x")), LATER.plusSeconds(1)));
+        client.send(new Command.Schedule(
+                List.of(), List.of(new Operation.Put(SHOP, "hosts[5]", "x")), LATER.plusSeconds(1)));
 
-        assertThat(new BrokenLists(client.machine.state(), SHOP, List.of("hosts")).all()).isEmpty();
+        assertThat(new BrokenLists(client.machine.state(), SHOP, List.of("hosts")).all())
+                .isEmpty();
     }
 
     private void put(Duration expiresAfter, String... items) {

@@ -45,8 +45,7 @@ public interface BrowseMessages {
 
     record ComparisonPage(String position, List<DifferenceView> differences, Optional<String> next) {}
 
-    record RenderBody(
-            String format, @Json.WithNulls Map<String, @Nullable String> changes, List<String> order) {}
+    record RenderBody(String format, @Json.WithNulls Map<String, @Nullable String> changes, List<String> order) {}
 
     record TextView(String position, String text) {}
 

@@ -13,7 +13,8 @@ import java.util.TreeMap;
 public interface ValueMessages {
 
     /** The keys of a list and their values, in the order of their indexes. */
-    record ListView(String namespace, String name, @Json.Flag boolean sealed, Map<String, String> values) {}
+    record ListView(
+            String namespace, String name, @Json.Flag boolean sealed, Map<String, String> values) {}
 
     record KeyView(
             String namespace,

@@ -64,9 +64,13 @@ public final class Planner {
                 .toList();
         List<PendingView> pending = cluster.pending();
         for (PendingView each : pending) {
-            each.key().ifPresent(key -> in(restored, each.namespace().orElseThrow()).put(key, each.restores()));
+            each.key()
+                    .ifPresent(
+                            key -> in(restored, each.namespace().orElseThrow()).put(key, each.restores()));
         }
-        open.stream().flatMap(Candidate::of).forEach(each -> in(promoted, each.namespace()).put(each.key(), each.value()));
+        open.stream()
+                .flatMap(Candidate::of)
+                .forEach(each -> in(promoted, each.namespace()).put(each.key(), each.value()));
         compareAll();
         pending.forEach(this::consider);
         open.forEach(this::consider);
@@ -182,7 +186,8 @@ public final class Planner {
                 .filter(each -> files.covers(each.namespace()))
                 .toList();
         List<Candidate> unwanted = candidates.stream()
-                .filter(each -> !pendingKeys(each.namespace()).matchesFileAfter(each.key(), in(promoted, each.namespace())))
+                .filter(each ->
+                        !pendingKeys(each.namespace()).matchesFileAfter(each.key(), in(promoted, each.namespace())))
                 .toList();
         if (rollout.fromPlan()
                 && rollout.namespaces().stream().allMatch(files::covers)
@@ -190,7 +195,8 @@ public final class Planner {
             aborts.add(rollout.id());
         } else if (unwanted.stream().noneMatch(each -> isWritten(each.namespace(), each.key()))) {
             leaveTo(rollout, candidates, unwanted);
-        } else if (candidates.stream().noneMatch(each -> newValues(each.namespace()).containsKey(each.key()))) {
+        } else if (candidates.stream()
+                .noneMatch(each -> newValues(each.namespace()).containsKey(each.key()))) {
             aborts.add(rollout.id()); // older voters abort it only for a write of one of its own keys
         }
     }

@@ -14,8 +14,10 @@ final class Reordering {
 
     /** Returns the names below which the keys that both lists have come in another order. */
     static Set<String> parents(List<String> before, List<String> after) {
-        List<String> old = before.stream().filter(new HashSet<>(after)::contains).toList();
-        List<String> now = after.stream().filter(new HashSet<>(before)::contains).toList();
+        List<String> old =
+                before.stream().filter(new HashSet<>(after)::contains).toList();
+        List<String> now =
+                after.stream().filter(new HashSet<>(before)::contains).toList();
         if (old.equals(now)) {
             return Set.of();
         }
