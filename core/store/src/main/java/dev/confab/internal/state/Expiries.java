@@ -1,5 +1,6 @@
 package dev.confab.internal.state;
 
+import dev.confab.internal.gossip.transport.tls.Expiry;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
@@ -12,7 +13,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -126,31 +126,42 @@ final class Expiries {
 
     /** Returns the operations, extended so that cancelling the expiry of an item cancels those of its list that end with it. */
     static List<Operation> cancelledTogether(State before, List<Operation> operations) {
-        if (operations.stream().noneMatch(each -> SystemNamespaces.isExpiry(each.namespace()))) {
-            return operations;
-        }
-        Set<Operation> siblings = new LinkedHashSet<>();
+        Map<List<String>, Set<String>> cancelledByRoot = new LinkedHashMap<>();
         for (Operation operation : operations) {
-            Namespace entries = before.namespace(operation.namespace());
-            VersionedValue cancelled = entries.lookup(operation.key());
-            if (SystemNamespaces.isExpiry(operation.namespace())
-                    && cancelled != null
-                    && !siblings.contains(operation)) {
-                String root = Namespace.rootOf(operation.key());
-                Namespace values = before.namespace(SystemNamespaces.subject(operation.namespace()));
-                KeyGroups groups = KeyGroups.of(List.of(entries.related(root), values.related(root)));
-                String group = groups.of(operation.key());
-                entries.related(root).stream()
-                        .filter(key -> groups.isList(group) && groups.of(key).equals(group))
-                        .filter(key -> endTogether(entries.get(key).orElseThrow(), cancelled))
-                        .forEach(key -> siblings.add(new Operation.Remove(operation.namespace(), key)));
+            if (SystemNamespaces.isExpiry(operation.namespace())) {
+                cancelledByRoot
+                        .computeIfAbsent(
+                                List.of(operation.namespace(), Namespace.rootOf(operation.key())),
+                                any -> new HashSet<>())
+                        .add(operation.key());
             }
         }
-        return Stream.concat(siblings.stream(), operations.stream()).toList();
+        if (cancelledByRoot.isEmpty()) {
+            return operations;
+        }
+        List<Operation> all = new ArrayList<>();
+        cancelledByRoot.forEach((at, cancelled) -> endingTogether(before, at.get(0), at.get(1)).stream()
+                .filter(keys -> keys.stream().anyMatch(cancelled::contains))
+                .flatMap(List::stream)
+                .forEach(key -> all.add(new Operation.Remove(at.get(0), key))));
+        all.addAll(operations);
+        return all;
     }
 
-    private static boolean endTogether(VersionedValue one, VersionedValue other) {
-        return one.revision() == other.revision() && ScheduleIndex.dueOf(one) == ScheduleIndex.dueOf(other);
+    /** The temporary items of that root, grouped by their list, the commit that wrote them, and their end. */
+    private static Collection<List<String>> endingTogether(State state, String place, String root) {
+        Namespace entries = state.namespace(place);
+        Namespace values = state.namespace(SystemNamespaces.subject(place));
+        KeyGroups groups = KeyGroups.of(List.of(entries.related(root), values.related(root)));
+        Map<List<Object>, List<String>> together = new LinkedHashMap<>();
+        for (String key : entries.related(root)) {
+            VersionedValue entry = entries.get(key).orElseThrow();
+            if (groups.isList(groups.of(key))) {
+                List<Object> ending = List.of(groups.of(key), entry.revision(), ScheduleIndex.dueOf(entry));
+                together.computeIfAbsent(ending, any -> new ArrayList<>()).add(key);
+            }
+        }
+        return together.values();
     }
 
     /** What is to come back after that operation: a second temporary value lies over what was beneath the first. */
