@@ -62,8 +62,10 @@ public final class OrderRecords {
         Set<String> unlinked = new TreeSet<>(records.keySet());
         records.values().forEach(lines -> unlinked.remove(lines.substring(lines.lastIndexOf('\n') + 1)));
         List<String> keys = new ArrayList<>(unlinked.stream().limit(1).toList());
-        while (!keys.isEmpty() && records.containsKey(keys.get(keys.size() - 1))) {
-            keys.addAll(Arrays.asList(records.remove(keys.get(keys.size() - 1)).split("\n", -1)));
+        String next = keys.isEmpty() ? null : records.remove(keys.get(0));
+        while (next != null) {
+            keys.addAll(Arrays.asList(next.split("\n", -1)));
+            next = records.remove(keys.get(keys.size() - 1));
         }
         return new KeyOrder(keys);
     }

@@ -175,7 +175,7 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
         SecretProperties.warnOfSyntax(beans.values(), changed);
         synchronized (notifying) {
             Names now = presentNames();
-            if (now.array != notified.array) {
+            if (!Arrays.equals(now.array, notified.array)) {
                 changed.addAll(Reordering.parents(Arrays.asList(notified.array), Arrays.asList(now.array)));
             }
             notified = now;
