@@ -852,6 +852,9 @@
                   <!-- Examples of the manual name what they do not use, and await the effect of a write instead of its future. -->
                   <testCompilerArgument>-Xplugin:ErrorProne -XepExcludedPaths:.*/(${confab.unchecked}|target/generated-sources/.*) -Xep:NullAway:OFF -Xep:UnusedVariable:OFF -Xep:FutureReturnValueIgnored:OFF</testCompilerArgument>
                   <compilerArgs combine.children="append">
+                    <!-- Each module starts two compilers, which are done before optimized code would pay. -->
+                    <arg>-J-XX:TieredStopAtLevel=1</arg>
+                    <arg>-J-XX:+UseSerialGC</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
