@@ -1,6 +1,5 @@
 package dev.confab.internal.state;
 
-import dev.confab.internal.gossip.transport.tls.Expiry;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
