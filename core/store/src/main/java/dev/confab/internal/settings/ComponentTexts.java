@@ -201,7 +201,9 @@ final class ComponentTexts {
 
     /** The key cannot be there together with its rivals. A rejection blames the one that came last. */
     void faultOfBoth(String key, String both, Collection<String> rivals) {
-        fault(new BindingError(key, "expected one of " + both + ", both are set", List.copyOf(rivals)));
+        List<String> others =
+                rivals.stream().filter(rival -> !rival.equals(key)).toList();
+        fault(new BindingError(key, "expected one of " + both + ", both are set", others));
     }
 
     private void fault(BindingError fault) {
