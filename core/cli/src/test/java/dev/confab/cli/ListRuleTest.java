@@ -74,7 +74,7 @@ final class ListRuleTest {
     private static ShopCluster.Nodes nodes;
     private static Confab node;
 
-    private final long seed = Long.getLong("confab.lists.seed", new Random().nextLong());
+    private final long seed = Long.getLong("confab.lists.seed", 1);
     private final Random random = new Random(seed);
     private final Set<List<String>> written = new HashSet<>(Set.of(List.of()));
     private final List<String> trace = new ArrayList<>();

@@ -87,10 +87,27 @@ public final class BrokenLists {
     }
 
     /** Those that are broken with these changes on top; null removes. */
-    List<BrokenList> with(Map<String, @Nullable String> changes) {
+    private List<BrokenList> with(Map<String, @Nullable String> changes) {
         Map<String, @Nullable VersionedValue> values = new HashMap<>();
         changes.forEach((key, value) -> values.put(key, value == null ? null : new VersionedValue(value, 0, 0)));
         return in(state.namespace(namespace).with(values));
+    }
+
+    /** Those that are broken with these changes on top, or else once all their temporary values have ended. */
+    List<BrokenList> nowOrExpired(Map<String, @Nullable String> changes) {
+        List<BrokenList> now = with(changes);
+        Map<String, @Nullable String> restored = new HashMap<>();
+        Namespace temporary = state.namespace(SystemNamespaces.expiry(namespace));
+        for (String root : roots) {
+            for (String key : temporary.related(root)) {
+                restored.put(key, Expiries.beneath(state, new Operation.Remove(namespace, key)));
+            }
+        }
+        if (!now.isEmpty() || restored.isEmpty()) {
+            return now;
+        }
+        restored.putAll(changes);
+        return with(restored);
     }
 
     private List<BrokenList> whenPromoted() {
@@ -114,13 +131,16 @@ public final class BrokenLists {
                 break;
             }
             Evaluation tick = Evaluation.ofTick(future, next.due());
-            Namespace tried =
-                    Objects.requireNonNullElse(tick.attempted(), tick.after()).namespace(namespace);
+            State tried = Objects.requireNonNullElse(tick.attempted(), tick.after());
             future = tick.after();
-            boolean isDropped = tried.revision() != future.namespace(namespace).revision();
-            boolean isLastOfItsTime = ScheduleIndex.of(future).dueBy(next.due()) == 0;
-            if (isDropped || isLastOfItsTime) {
-                in(tried).forEach(broken -> found.add(broken.when(next, isDropped)));
+            boolean isDropped = tried.namespace(namespace).revision()
+                    != future.namespace(namespace).revision();
+            if (isDropped) {
+                new BrokenLists(tried, namespace, roots)
+                        .nowOrExpired(Map.of())
+                        .forEach(broken -> found.add(broken.when(next, true)));
+            } else if (ScheduleIndex.of(future).dueBy(next.due()) == 0) { // what is due together counts together
+                in(future.namespace(namespace)).forEach(broken -> found.add(broken.when(next, false)));
             }
         }
         return found;

@@ -22,15 +22,21 @@ public final class ListChecks {
     /**
      * The uniform names of the lists that have changed after a revision, at least of those that some keys belong to.
      *
-     * @param reshaped those that have lost a key, or were written as one text
+     * @param reshaped those that have lost a key, were written as one text, or have become temporary
      * @param written those of which a key was written
      */
     private record ChangedLists(Set<String> reshaped, Set<String> written) {
 
-        static ChangedLists since(long revision, Namespace namespace, List<String> keys) {
+        static ChangedLists since(long revision, State state, String name, List<String> keys) {
+            Namespace namespace = state.namespace(name);
             ChangedLists changed = new ChangedLists(new HashSet<>(), new HashSet<>());
             namespace.tombstones().forEach((key, removed) -> {
                 if (removed.revision() > revision) {
+                    changed.reshaped.addAll(ListKeys.listsOf(key));
+                }
+            });
+            state.namespace(SystemNamespaces.expiry(name)).forEach((key, expiry) -> {
+                if (expiry.revision() > revision) {
                     changed.reshaped.addAll(ListKeys.listsOf(key));
                 }
             });
@@ -98,10 +104,12 @@ public final class ListChecks {
         Violations found = new Violations();
         keys.forEach((namespace, named) -> {
             BrokenLists lists = new BrokenLists(after, namespace, named);
-            if (!lists.now().isEmpty()
-                    && new BrokenLists(before, namespace, named).now().isEmpty()) {
-                ChangedLists changed = ChangedLists.since(scheduled.revision(), before.namespace(namespace), named);
-                lists.with(dueAt(scheduled.due(), lists.scheduled().values(), namespace)).stream()
+            if (!lists.nowOrExpired(Map.of()).isEmpty()
+                    && new BrokenLists(before, namespace, named)
+                            .nowOrExpired(Map.of())
+                            .isEmpty()) {
+                ChangedLists changed = ChangedLists.since(scheduled.revision(), before, namespace, named);
+                lists.nowOrExpired(dueAt(scheduled.due(), lists.scheduled().values(), namespace)).stream()
                         .filter(broken -> changed.outdates(operations, new WholeList(namespace, broken.name())))
                         .forEach(broken -> found.add(violation(broken, ListKeys.whole(broken.name()))));
             }

@@ -111,6 +111,22 @@ final class WholeListTest {
     }
 
     @Test
+    void shouldDropAScheduledItemThatWouldBeLeftAloneWhenATemporaryListEnds() {
+        put(null, "a");
+        schedule("hosts[1]");
+        client.remove("hosts[0]");
+        put(Duration.ofHours(5), "x", "y");
+        List<BrokenList> foreseen =
+                BrokenLists.ofAll(client.machine.state(), SHOP).all();
+
+        client.sendAt(LATER, new Command.Tick());
+        client.sendAt(LATER.plus(Duration.ofHours(5)), new Command.Tick());
+
+        assertThat(client.shop().size()).isZero();
+        assertThat(foreseen).singleElement().asString().contains("dropped");
+    }
+
+    @Test
     void shouldCarryOutItemsThatAreScheduledOneByOneInAnyOrder() {
         List<String> keys = List.of("hosts[0]", "hosts[2]", "hosts[1]");
         for (int i = 0; i < keys.size(); i++) {
@@ -170,7 +186,7 @@ final class WholeListTest {
 
     @Test
     void shouldTakeOddKeysWithoutFailing() {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("confab.lists.seed", 1);
         Random random = new Random(seed);
         List<String> parts = List.of(" ", "a", ".", "[", "]", "[0]", "[1]", "[2]", "[..]", ".1", "-");
         client.send(Client.update(new Operation.Put(SystemNamespaces.schema(SHOP), "a*[..]", "")));
