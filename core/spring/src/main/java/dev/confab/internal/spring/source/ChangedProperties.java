@@ -32,7 +32,7 @@ public final class ChangedProperties {
         }
     }
 
-    /** @param sources all that the application reads, the changed ones among them */
+    /** Takes all sources that the application reads, the changed ones among them. */
     public static ChangedProperties of(Collection<String> changed, PropertySources sources) {
         return of(changed, new PropertySnapshot(sources));
     }

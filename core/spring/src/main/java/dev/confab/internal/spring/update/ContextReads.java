@@ -36,7 +36,7 @@ public final class ContextReads {
         this.parent = parent;
     }
 
-    /** @param instance the singleton behind its proxies; null if there is none */
+    /** Finds out what a bean reads. The instance is the singleton behind its proxies; null if there is none. */
     public BeanReads inspect(String name, @Nullable Object instance) {
         BeanReads reads = NOTHING;
         try {
