@@ -42,7 +42,7 @@ final class AccessCommandsTest {
 
     /** The commands that send no write: all others must be in {@link #shouldCarryTheTokenInEveryCommandThatWrites}. */
     private static final String READING =
-            "get,explain,find,export,plan,history,diff,rollout,rollout show,schema,pending,"
+            "get,explain,find,list,list get,export,plan,history,diff,rollout,rollout show,schema,pending,"
                     + "watch,status,backup,restore,recover,node,access,access explain,access denials,access whoami,seal,sealing,sealing id,tenant,quota,limits";
 
     @TempDir
@@ -81,6 +81,7 @@ final class AccessCommandsTest {
         Map<String, String> nobody = with(certificate(VOTER), "CONFAB_TOKEN", issuer.token("nobody"));
         long first = voter.map("all").put("a", "1").join().revision();
         voter.map("all").put("b", "1", Duration.ofHours(1)).join();
+        voter.map("all").put("hosts[0]", "a").join();
         String rollout = voter.rollout()
                 .put("all", "c", "1")
                 .steps(Step.parse("1"), Step.parse("2"))
@@ -117,6 +118,8 @@ final class AccessCommandsTest {
         writing.put("apply", "~/plan.json");
         writing.putAll(Map.of("tenant add", "all/acme --admin user:a --yes", "limits set", "namespaces 20000"));
         writing.putAll(Map.of("quota set", "all/acme", "quota remove", "all/acme"));
+        writing.putAll(
+                Map.of("list put", "all hosts b", "list remove", "all hosts --yes", "list renumber", "all hosts"));
 
         // then
         Console console = Console.ofProcess();
