@@ -77,7 +77,7 @@ public final class Backup {
      * Puts the history into that directory, where {@link History#in} will look for it, in place of what is there. Blocks on the
      * disk.
      *
-     * @throws dev.confab.internal.disk.NewerFormatException where a later release wrote what is there
+     * @throws dev.confab.internal.disk.NewerFormatException if a later release wrote what is there
      */
     public void writeHistory(Path directory, PeerId node, HistoryOptions options) throws IOException {
         HistorySegments.requireKnownFormats(directory);

@@ -40,7 +40,7 @@ final class HistorySegments {
     /**
      * Looks at all files of a history, and changes nothing.
      *
-     * @throws dev.confab.internal.disk.NewerFormatException where a later release wrote one of them
+     * @throws dev.confab.internal.disk.NewerFormatException if a later release wrote one of them
      */
     static void requireKnownFormats(Path directory) throws IOException {
         for (Path path : paths(directory, SegmentFile.SUFFIX)) {

@@ -88,7 +88,7 @@ record LabelSnapshot(Place place, Epoch epoch, long notedAt, Namespace namespace
      * Reads one. Blocks on the disk.
      *
      * @throws MalformedException where it is damaged
-     * @throws dev.confab.internal.disk.NewerFormatException where a later release wrote it
+     * @throws dev.confab.internal.disk.NewerFormatException if a later release wrote it
      */
     static LabelSnapshot read(Path file) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));

@@ -97,7 +97,7 @@ final class SnapshotFile {
         return State.EMPTY;
     }
 
-    /** @throws dev.confab.internal.disk.NewerFormatException where a later release wrote one of the generations */
+    /** @throws dev.confab.internal.disk.NewerFormatException if a later release wrote one of the generations */
     void write(State state) throws IOException {
         FormatVersion.require(path, MAGIC, FORMAT);
         FormatVersion.require(previous, MAGIC, FORMAT);
