@@ -117,11 +117,14 @@ final class GracefulLeave {
     CompletableFuture<Void> releaseSeat(Duration atMost) {
         long untilNanos = System.nanoTime() + atMost.toNanos();
         CompletableFuture<Void> released = handover.exceptionally(failure -> false)
-                .thenCompose(first -> letAnotherLead(
-                        shorter(RELEASE_MAX, Duration.ofNanos(Math.max(0, untilNanos - System.nanoTime())))))
-                .exceptionally(failure -> false)
+                .thenCompose(first -> letAnotherLeadUntil(untilNanos))
                 .thenCompose(second -> release(untilNanos));
         return within(atMost, released);
+    }
+
+    private CompletableFuture<Boolean> letAnotherLeadUntil(long untilNanos) {
+        Duration left = Duration.ofNanos(Math.max(0, untilNanos - System.nanoTime()));
+        return letAnotherLead(shorter(RELEASE_MAX, left)).exceptionally(failure -> false);
     }
 
     private CompletableFuture<Boolean> letAnotherLead(Duration atMost) {
@@ -140,7 +143,7 @@ final class GracefulLeave {
         return released;
     }
 
-    /** Again, where it fails, as where a new leader is not ready yet. */
+    /** Retries, since a new leader may not be ready yet. */
     private void askToRelease(long untilNanos, long retryUntilNanos, CompletableFuture<Void> released) {
         long left = untilNanos - System.nanoTime();
         if (left <= 0) {
@@ -154,9 +157,14 @@ final class GracefulLeave {
                         released.complete(null);
                     } else {
                         log.debug("[{}] no other node took over its vote", self.node(), failure);
-                        threads.later(RELEASE_PAUSE, () -> askToRelease(untilNanos, retryUntilNanos, released));
+                        threads.later(RELEASE_PAUSE, () -> askAgain(untilNanos, retryUntilNanos, released));
                     }
                 });
+    }
+
+    /** If its heir was slow, this node may have won the election itself. */
+    private void askAgain(long untilNanos, long retryUntilNanos, CompletableFuture<Void> released) {
+        var unused = letAnotherLeadUntil(untilNanos).thenRun(() -> askToRelease(untilNanos, retryUntilNanos, released));
     }
 
     /** So that the others need not find out. */

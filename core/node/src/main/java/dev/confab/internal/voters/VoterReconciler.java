@@ -246,6 +246,9 @@ final class VoterReconciler {
     }
 
     private CompletableFuture<Void> release(Voters voters, PeerId node, long nowNanos) {
+        if (node.equals(self.get().node())) {
+            return refusedToLeader(node);
+        }
         return voting(voters, node)
                 .map(id -> await(VoterChangeRequest.Kind.RELEASE, id, nowNanos))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
@@ -253,7 +256,7 @@ final class VoterReconciler {
 
     private CompletableFuture<Void> demote(Ledger ledger, Voters voters, PeerId node, long nowNanos) {
         if (node.equals(self.get().node())) {
-            return refused("node " + node + " leads, and a leader keeps its vote: let another lead first");
+            return refusedToLeader(node);
         }
         Optional<VoterId> id = voting(voters, node);
         if (id.isPresent() && isNeededByRollout(voters, node)) {
@@ -294,6 +297,10 @@ final class VoterReconciler {
     private CompletableFuture<Void> await(VoterChangeRequest.Kind kind, VoterId id, long nowNanos) {
         nextLookNanos = nowNanos;
         return waiting.add(kind, id, nowNanos);
+    }
+
+    private static CompletableFuture<Void> refusedToLeader(PeerId node) {
+        return refused("node " + node + " leads, and a leader keeps its vote: let another lead first");
     }
 
     private static CompletableFuture<Void> refused(String why) {

@@ -85,6 +85,21 @@ final class GracefulLeaveTest {
     }
 
     @Test
+    void shouldHandOverAgainIfItIsElectedWhileItAsks() {
+        answers.addAll(List.of(new CompletableFuture<>(), CompletableFuture.completedFuture(null)));
+        CompletableFuture<?> released = gracefulLeave.releaseSeat(LONG);
+
+        ledger.isLeader = true;
+        answers.get(0).completeExceptionally(new IllegalStateException("no leader is known"));
+
+        await().until(() -> ledger.handovers.size() == 1);
+        assertThat(requests).hasSize(1);
+        ledger.handovers.get(0).complete(true);
+        assertThat(released).succeedsWithin(LONG);
+        assertThat(requests).containsExactly(RELEASE, RELEASE);
+    }
+
+    @Test
     void shouldNotWaitForLongerThanItMay() {
         answers.add(new CompletableFuture<>());
 
