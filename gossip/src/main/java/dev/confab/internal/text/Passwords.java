@@ -35,6 +35,10 @@ public final class Passwords {
     private static final Pattern NAME =
             Pattern.compile("(?<![\\w.-])([\\w.-]++)(?:[ \\t]*+=|[\"'][ \\t]*+:|:(?=[ \\t]))[ \\t]*+");
 
+    /** A private key in PEM, perhaps cut. */
+    private static final Pattern PRIVATE_KEY =
+            Pattern.compile("(?s)(-----BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY[A-Z ]{0,10}-----).+?(?=-----END |\\z)");
+
     private Passwords() {}
 
     /** Returns the value as people may see it: hidden if its key is named like a secret, and otherwise {@link #masked}. */
@@ -42,9 +46,10 @@ public final class Passwords {
         return SecretNames.isHiddenInText(key) ? HIDDEN : masked(value);
     }
 
-    /** Returns the text without the passwords of URLs, and without the values of parameters that are named like secrets. */
+    /** Returns the text without private keys, the passwords of URLs, and the values of parameters and XML elements that are named like secrets. */
     public static String masked(String text) {
-        return maskParameters(maskUserInfo(text));
+        String withoutKeys = PRIVATE_KEY.matcher(text).replaceAll("$1" + HIDDEN);
+        return maskParameters(maskUserInfo(XmlPasswords.masked(withoutKeys)));
     }
 
     private static String maskUserInfo(String text) {
@@ -94,7 +99,7 @@ public final class Passwords {
         return copied == 0 ? text : masked.append(text, copied, text.length()).toString();
     }
 
-    private static boolean isSecretParameter(String name) {
+    static boolean isSecretParameter(String name) {
         return SecretNames.isHiddenInText(name) && !HARMLESS.matcher(name).find();
     }
 

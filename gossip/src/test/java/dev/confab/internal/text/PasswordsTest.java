@@ -23,6 +23,12 @@ class PasswordsTest {
             "Server=db; Password = %s; Database=shop",
             "cache:6379,password=%s,ssl=true",
             "host=db password=%s",
+            "<db><user>app</user><password>%s</password></db>",
+            "<wsse:Password Type=\"text\">%s</wsse:Password>",
+            "<property name=\"db.password\" value=\"%s\"/>",
+            "<entry key=\"secret\">%s</entry><entry key=\"port\">1</entry>",
+            "<property>\n  <name>fs.secret</name>\n  <value>%s</value>\n</property>",
+            "-----BEGIN PRIVATE KEY-----%s-----END PRIVATE KEY-----",
             "user: app\npassword: %s\nport: 1");
 
     @Test
@@ -56,10 +62,34 @@ class PasswordsTest {
     }
 
     @Test
+    void shouldMaskPrivateKeysButNotCertificates() {
+        String certificate = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n";
+        for (String kind : List.of("PRIVATE KEY", "RSA PRIVATE KEY", "OPENSSH PRIVATE KEY", "PGP PRIVATE KEY BLOCK")) {
+            for (String lineEnd : List.of("\n", "\r\n", "\\n", " ")) {
+                String begin = "-----BEGIN " + kind + "-----";
+                String end = "-----END " + kind + "-----";
+
+                assertThat(Passwords.masked(certificate + begin + lineEnd + "MIIE" + lineEnd + end + certificate))
+                        .isEqualTo(certificate + begin + "<hidden>" + end + certificate);
+                assertThat(Passwords.masked(begin + lineEnd + "MIIE…")).isEqualTo(begin + "<hidden>");
+            }
+        }
+    }
+
+    @Test
+    void shouldMaskAllThatIsInAnElement() {
+        assertThat(Passwords.masked("<password><![CDATA[a<b>c]]></password><port>1</port>"))
+                .isEqualTo("<password><hidden></password><port>1</port>");
+        assertThat(Passwords.masked("<db><password>hunter…")).isEqualTo("<db><password><hidden>");
+    }
+
+    @Test
     void shouldLeaveOtherValuesAlone() {
         for (String value : List.of(
                 "",
                 "500ms",
+                "send Bearer <token> to log in",
+                "<db><password/><password></password><tokenType>a</tokenType></db>",
                 "actions/checkout@v4",
                 "library/nginx@sha256:12ab",
                 "{\"max_tokens\": 100, \"tokenizer\": \"bpe\", \"passwordMinLength\": 8}",
@@ -90,6 +120,10 @@ class PasswordsTest {
                 "@",
                 "=a/",
                 "=a:",
+                "<a/><a ",
+                "<a/><password>",
+                "</ name='a",
+                "-----BEGIN PRIVATE KEY-----",
                 "redis://")) {
             assertThat(Passwords.masked("x" + part.repeat(500_000 / part.length()) + "=1"))
                     .startsWith("x");

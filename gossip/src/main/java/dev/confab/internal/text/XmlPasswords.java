@@ -1,0 +1,52 @@
+package dev.confab.internal.text;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Masks secrets in XML for {@link Passwords}. It uses no parser, since the text may be a fragment, or cut. Takes linear time. */
+final class XmlPasswords {
+
+    /** Each has a name as its first group, ends before the value, and has the element or the quote around the value as {@code open}. */
+    private static final List<Pattern> FORMS = List.of(
+            // <password>
+            Pattern.compile("<((?<open>[\\w.:-]++))(?:\\s[^<>]*+)?(?<!/)>"),
+            // <property name="password" value="
+            Pattern.compile("\\s(?:name|key)=[\"']([\\w.:-]++)[\"']\\s++value=(?<open>[\"'])"),
+            // <entry key="password">
+            Pattern.compile("<(?=[^<>]{1,200}?\\s(?:name|key)=[\"']([\\w.:-]++))(?<open>[\\w.:-]++)[^<>]*+(?<!/)>"),
+            // <name>password</name><value>
+            Pattern.compile(">([\\w.:-]++)</(?:param-)?name>\\s*+<(?<open>(?:param-)?value)>"));
+
+    private XmlPasswords() {}
+
+    /** Without the end of any element, a word such as {@code <token>} is a placeholder in a sentence. */
+    static String masked(String text) {
+        String masked = text;
+        if (text.contains("</") || text.contains("/>") || text.endsWith("…")) {
+            for (Pattern form : FORMS) {
+                masked = mask(masked, form.matcher(masked));
+            }
+        }
+        return masked;
+    }
+
+    private static String mask(String text, Matcher form) {
+        StringBuilder masked = new StringBuilder();
+        int copied = 0;
+        for (int from = 0; form.find(from); from = Math.max(copied, form.end())) {
+            int end = Passwords.isSecretParameter(form.group(1)) ? valueEnd(text, form) : form.end();
+            if (end > form.end()) {
+                masked.append(text, copied, form.end()).append(Passwords.HIDDEN);
+                copied = end;
+            }
+        }
+        return masked.append(text, copied, text.length()).toString();
+    }
+
+    private static int valueEnd(String text, Matcher form) {
+        String open = form.group("open");
+        int end = text.indexOf(open.equals("\"") || open.equals("'") ? open : "</" + open + ">", form.end());
+        return end < 0 ? text.length() : end;
+    }
+}
