@@ -52,12 +52,12 @@ final class FrontEndsTest {
 cluster=shop node=n1 listen=127.0.0.1:7700 advertise=127.0.0.2:7700 data-directory=~/data backups=~/backups durability=process
 tls.voters=voter,other secret-file=~/secret insecure=true voters=5 voter-patience=7s spread-voters=false labels.zone=a ephemeral=true
 http-api.listen=127.0.0.1:7702 http-api.certificate=c http-api.key=k http-api.insecure=true http-api.tokens=ci=t,READ,prod
-            http-api.console=true http-api.login.issuer=https://login.invalid http-api.login.client-id=c http-api.login.scope=s
+            http-api.console=true http-api.login.issuer=https://login.invalid http-api.login.client-id=c http-api.login.scope=s http-api.login.audience=a http-api.login.origins=https://tokens.invalid
 status-page=127.0.0.1:7701 status-page-beyond-loopback=true write-deadline=8s live-within=9s live-start-within=10s close-within=11s
 election-timeout=1s history.enabled=false history.commits=12 history.age=13d history.size=14000000 limits.namespace-keys=15
 """;
     private static final String ISSUER =
-            " tokens.issuer=i tokens.audience=a tokens.keys=https://login.invalid/keys tokens.groups-claim=g tokens.name=n tokens.name-claim=e tokens.authority=ca.pem";
+            " tokens.issuer=i tokens.audience=a tokens.keys=https://login.invalid/keys tokens.groups-claim=g tokens.name=n tokens.name-claim=e tokens.client-id=c tokens.authority=ca.pem";
     private static final String PEM = " tls.certificate=" + TestAuthority.certificate("voter") + " tls.key="
             + TestAuthority.key("voter") + " tls.authority=" + TestAuthority.authority();
     private static final String STORES =
@@ -144,7 +144,9 @@ election-timeout=1s history.enabled=false history.commits=12 history.age=13d his
                         .tls(Path.of("c"), Path.of("k"))
                         .insecure()
                         .token("ci", Path.of("t"), Right.READ, "prod")
-                        .console("https://login.invalid", "c", "s"))
+                        .console("https://login.invalid", "c", "s")
+                        .loginAudience("a")
+                        .loginOrigins("https://tokens.invalid"))
                 .statusPage("127.0.0.1:7701")
                 .statusPageBeyondLoopback()
                 .writeDeadline(Duration.ofSeconds(8))
@@ -158,6 +160,7 @@ election-timeout=1s history.enabled=false history.commits=12 history.age=13d his
                         .groupsClaim("g")
                         .named("n")
                         .nameClaim("e")
+                        .clientId("c")
                         .trusting(Path.of("ca.pem")));
     }
 

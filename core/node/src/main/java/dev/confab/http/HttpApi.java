@@ -4,6 +4,7 @@ import dev.confab.access.Right;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.frontend.ApiOptions;
 import dev.confab.internal.frontend.TokenFile;
+import dev.confab.internal.text.Escapes;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -78,7 +79,7 @@ public final class HttpApi {
 
     /** Returns a copy that also serves the console at {@code /console/}. People log in by pasting a token. */
     public HttpApi console() {
-        return with(new ApiOptions.Console(null, null, null));
+        return with(new ApiOptions.Console(null, null, null, null, List.of()));
     }
 
     /**
@@ -97,7 +98,41 @@ public final class HttpApi {
             throw new IllegalArgumentException(
                     "the console's login needs an issuer such as https://login.example, and a client id");
         }
-        return with(new ApiOptions.Console(address, clientId, Objects.requireNonNull(scope, "scope")));
+        return with(new ApiOptions.Console(address, clientId, Objects.requireNonNull(scope, "scope"), null, List.of()));
+    }
+
+    /** Returns a copy whose {@linkplain #console(String, String, String) login} sends the parameter {@code audience}, without which Auth0 issues no JWT. */
+    public HttpApi loginAudience(String audience) {
+        ApiOptions.Console old = login();
+        return with(new ApiOptions.Console(
+                old.issuer(),
+                old.clientId(),
+                old.scope(),
+                Objects.requireNonNull(audience, "audience"),
+                old.origins()));
+    }
+
+    /** Returns a copy whose {@linkplain #console(String, String, String) login} may connect to these origins beside the issuer's, such as that of the token endpoint. */
+    public HttpApi loginOrigins(String... origins) {
+        for (String origin : origins) {
+            if (!origin.matches("https://[A-Za-z0-9-][A-Za-z0-9.-]*(:\\d{1,5})?/?")) {
+                throw new IllegalArgumentException(
+                        "an origin of the login must be like https://auth.example, without a path or a wildcard, was "
+                                + Escapes.json(origin));
+            }
+        }
+        ApiOptions.Console old = login();
+        return with(
+                new ApiOptions.Console(old.issuer(), old.clientId(), old.scope(), old.audience(), List.of(origins)));
+    }
+
+    private ApiOptions.Console login() {
+        ApiOptions.Console console = options.console();
+        if (console == null || console.issuer() == null) {
+            throw new IllegalArgumentException(
+                    "the console's login needs an issuer and a client id before its audience or origins");
+        }
+        return console;
     }
 
     private HttpApi with(ApiOptions.Console console) {

@@ -32,6 +32,7 @@ public final class TokenIssuer {
     private final @Nullable String name;
     private final @Nullable Path authorities;
     private final @Nullable String nameClaim;
+    private final @Nullable String clientId;
 
     private TokenIssuer(
             String issuer,
@@ -40,13 +41,15 @@ public final class TokenIssuer {
             String groupsClaim,
             @Nullable String name,
             @Nullable Path authorities,
-            @Nullable String nameClaim) {
+            @Nullable String nameClaim,
+            @Nullable String clientId) {
         this.issuer = requireText("issuer", issuer);
         this.audience = requireText("audience", audience);
         this.keys = keys;
         this.groupsClaim = requireText("groupsClaim", groupsClaim);
         this.name = name;
         this.nameClaim = nameClaim;
+        this.clientId = clientId;
         this.authorities = authorities;
     }
 
@@ -81,12 +84,12 @@ public final class TokenIssuer {
         if (!"https".equalsIgnoreCase(keys.getScheme()) || keys.getRawAuthority() == null) {
             throw new IllegalArgumentException(KEYS_EXPECTED + ", was " + Escapes.json(keys.toString()));
         }
-        return new TokenIssuer(issuer, audience, keys, "groups", null, null, null);
+        return new TokenIssuer(issuer, audience, keys, "groups", null, null, null, null);
     }
 
     /** As {@link #of(String, String, String)}, with the key set in a file. It is checked at the start and may be replaced without a restart. */
     public static TokenIssuer of(String issuer, String audience, Path keys) {
-        return new TokenIssuer(issuer, audience, keys.toUri(), "groups", null, null, null);
+        return new TokenIssuer(issuer, audience, keys.toUri(), "groups", null, null, null, null);
     }
 
     /**
@@ -94,17 +97,32 @@ public final class TokenIssuer {
      * in {@code realm_access.roles}. Default: {@code groups}.
      */
     public TokenIssuer groupsClaim(String claim) {
-        return new TokenIssuer(issuer, audience, keys, claim, name, authorities, nameClaim);
+        return new TokenIssuer(issuer, audience, keys, claim, name, authorities, nameClaim, clientId);
     }
 
     /** Returns a copy whose users the history shows with this claim beside their subject, such as {@code email}. Grants stay with the subject. Needs the rules of 0.4.0. */
     public TokenIssuer nameClaim(String claim) {
-        return new TokenIssuer(issuer, audience, keys, groupsClaim, name, authorities, requireText("nameClaim", claim));
+        return new TokenIssuer(
+                issuer, audience, keys, groupsClaim, name, authorities, requireText("nameClaim", claim), clientId);
     }
 
     /** Returns the claim given to {@link #nameClaim(String)}. */
     public Optional<String> nameClaim() {
         return Optional.ofNullable(nameClaim);
+    }
+
+    /**
+     * Returns a copy that also accepts a token without {@code aud}, if it has this {@code client_id} and {@code token_use=access}. Amazon Cognito
+     * issues such tokens. All voters must run 0.5.0 or later.
+     */
+    public TokenIssuer clientId(String id) {
+        return new TokenIssuer(
+                issuer, audience, keys, groupsClaim, name, authorities, nameClaim, requireText("clientId", id));
+    }
+
+    /** Returns the id given to {@link #clientId(String)}. */
+    public Optional<String> clientId() {
+        return Optional.ofNullable(clientId);
     }
 
     /** Returns the name of the claim with the groups. */
@@ -123,7 +141,7 @@ public final class TokenIssuer {
             throw new IllegalArgumentException(
                     "the name of an issuer must be 1 to 32 characters of a-z 0-9 -, was " + Escapes.json(name));
         }
-        return new TokenIssuer(issuer, audience, keys, groupsClaim, name, authorities, nameClaim);
+        return new TokenIssuer(issuer, audience, keys, groupsClaim, name, authorities, nameClaim, clientId);
     }
 
     /** Returns a copy that trusts the certificate authorities in this PEM file, instead of the JVM's, when it fetches the keys. */
@@ -134,7 +152,7 @@ public final class TokenIssuer {
                             + Path.of(keys));
         }
         return new TokenIssuer(
-                issuer, audience, keys, groupsClaim, name, Objects.requireNonNull(pem, "pem"), nameClaim);
+                issuer, audience, keys, groupsClaim, name, Objects.requireNonNull(pem, "pem"), nameClaim, clientId);
     }
 
     /** Returns the claim {@code iss} of its tokens. */

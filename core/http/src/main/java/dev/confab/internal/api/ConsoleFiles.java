@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the console's static files without a token, and passes all other requests on. Its addresses are relative, for proxies with a sub-path. Thread-safe. */
@@ -32,7 +33,8 @@ final class ConsoleFiles implements HttpHandler {
         this.api = api;
         this.policy =
                 "default-src 'none'; script-src 'self'; style-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; connect-src 'self'"
-                        + (issuer == null ? "" : " https://" + issuer.getRawAuthority());
+                        + (issuer == null ? "" : " https://" + issuer.getRawAuthority())
+                        + login.origins().stream().map(origin -> " " + origin).collect(Collectors.joining());
     }
 
     @Override

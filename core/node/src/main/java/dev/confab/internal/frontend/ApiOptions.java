@@ -28,7 +28,9 @@ public record ApiOptions(
     public record Console(
             @Nullable URI issuer,
             @Nullable String clientId,
-            @Nullable String scope) {}
+            @Nullable String scope,
+            @Nullable String audience,
+            List<String> origins) {}
 
     /** Throws an {@link IllegalArgumentException} if nobody could get in, or tokens would cross a network in the clear. May look up a host. */
     public void check(boolean hasIssuers) {

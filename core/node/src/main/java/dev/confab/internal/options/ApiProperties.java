@@ -60,12 +60,18 @@ public final class ApiProperties {
         }
         Optional<String> issuer = properties.apply("login.issuer");
         Optional<String> clientId = properties.apply("login.client-id");
-        return issuer.isEmpty() && clientId.isEmpty()
+        HttpApi plain = issuer.isEmpty() && clientId.isEmpty()
                 ? api.console()
                 : api.console(
                         issuer.orElse(""),
                         clientId.orElse(""),
                         properties.apply("login.scope").orElse("openid"));
+        HttpApi withAudience =
+                properties.apply("login.audience").map(plain::loginAudience).orElse(plain);
+        return properties
+                .apply("login.origins")
+                .map(list -> withAudience.loginOrigins(list.strip().split("\\s*,\\s*")))
+                .orElse(withAudience);
     }
 
     /** The error does not quote the text, which may be the token itself. */

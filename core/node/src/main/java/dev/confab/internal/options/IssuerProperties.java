@@ -13,7 +13,8 @@ record IssuerProperties(
         @Nullable String groupsClaim,
         @Nullable String name,
         @Nullable String authority,
-        @Nullable String nameClaim) {
+        @Nullable String nameClaim,
+        @Nullable String clientId) {
 
     /** A scheme of one letter is a drive of Windows. */
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z]{2,}:.*");
@@ -31,6 +32,7 @@ record IssuerProperties(
         TokenIssuer grouped = groupsClaim == null ? plain : plain.groupsClaim(groupsClaim);
         TokenIssuer named = name == null ? grouped : grouped.named(name);
         TokenIssuer shown = nameClaim == null ? named : named.nameClaim(nameClaim);
-        return authority == null ? shown : shown.trusting(Path.of(authority));
+        TokenIssuer withClient = clientId == null ? shown : shown.clientId(clientId);
+        return authority == null ? withClient : withClient.trusting(Path.of(authority));
     }
 }

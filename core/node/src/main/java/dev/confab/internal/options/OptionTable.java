@@ -79,6 +79,9 @@ public final class OptionTable {
                     .is(
                             "The claim iss of the one identity provider whose tokens the voters accept. Needs confab.tls.voters and com.nimbusds:nimbus-jose-jwt."),
             Option.of("tokens.audience", String.class).is("What the claim aud of a token must be or contain."),
+            Option.of("tokens.client-id", String.class)
+                    .is(
+                            "For Amazon Cognito: accepts tokens without aud that have this client_id and token_use=access. All voters must run 0.5.0."),
             Option.of("tokens.keys", String.class)
                     .is(
                             "The https:// address of the provider's JSON Web Key Set (jwks_uri), or a file with it. By default the issuer's discovery document names it."),
@@ -144,6 +147,10 @@ public final class OptionTable {
             Option.of("http-api.login.client-id", String.class).is("The console's public client at that provider."),
             Option.of("http-api.login.scope=openid", String.class)
                     .is("The scope with which the provider issues access tokens for Confab."),
+            Option.of("http-api.login.audience", String.class).is("The parameter audience of the login, for Auth0."),
+            Option.of("http-api.login.origins", TEXTS)
+                    .is(
+                            "Origins beside the issuer's to which the console may connect, for a token endpoint on another host."),
             Option.of("status-page", String.class, ConfabOptions.Builder::statusPage)
                     .is(
                             "Where this node shows its status page, host:port. Other machines get /live, /ready and /metrics alone. Without one there is no page."),

@@ -44,9 +44,18 @@ final class Claims {
         return selected;
     }
 
-    void requireAudience(String audience) {
-        if (!asList(claims.get("aud")).contains(audience)) {
-            throw mismatch("audience", "aud", Quotes.of(audience));
+    /** An access token of Amazon Cognito names its client in place of an audience. */
+    void requireAudience(TokenIssuer issuer) {
+        if (claims.containsKey("aud") || !"access".equals(claims.get("token_use"))) {
+            if (!asList(claims.get("aud")).contains(issuer.audience())) {
+                throw mismatch("audience", "aud", Quotes.of(issuer.audience()));
+            }
+        } else if (issuer.clientId().isEmpty()) {
+            throw new InvalidTokenException(
+                    "the token has no audience (aud); to accept its client_id " + Quotes.of(claims.get("client_id"))
+                            + " instead, set confab.tokens.client-id, once all voters run 0.5.0");
+        } else if (!issuer.clientId().get().equals(claims.get("client_id"))) {
+            throw mismatch("client", "client_id", Quotes.of(issuer.clientId().get()));
         }
     }
 

@@ -146,7 +146,7 @@ public final class TokenVerifier implements AutoCloseable {
         SignedToken token = SignedToken.parse(text);
         Claims claims = token.claims();
         IssuerKeys keys = claims.selectIssuer(issuers);
-        claims.requireAudience(keys.issuer().audience());
+        claims.requireAudience(keys.issuer());
         Instant validUntil = claims.requireValidAt(clock.instant());
         Caller caller = claims.caller(keys.issuer());
         int chars = text.length();
@@ -171,6 +171,7 @@ public final class TokenVerifier implements AutoCloseable {
         return "issuer " + Escapes.json(issuer.issuer())
                 + issuer.name().map(name -> " named " + name).orElse("")
                 + ", audience " + Escapes.json(issuer.audience())
+                + issuer.clientId().map(id -> " or client " + Escapes.json(id)).orElse("")
                 + ", groups in " + Escapes.json(issuer.groupsClaim())
                 + ", keys from " + (KeySource.isFile(issuer) ? "a file" : issuer.keys());
     }

@@ -127,6 +127,25 @@ final class TokenVerifierTest {
     }
 
     @Test
+    void shouldTakeTheClientForTheAudienceOnlyIfAsked() {
+        Object[] cognito = {"aud", null, "token_use", "access", "client_id", "console"};
+        assertThat(verification.refusal(sign(EC, claims(cognito)))).contains("set confab.tokens.client-id");
+
+        try (Verification asked = new Verification(issuer.clientId("console").groupsClaim("cognito:groups"))) {
+            assertThat(asked.caller(sign(EC, claims(cognito)))).isEqualTo(ALICE);
+            assertThat(asked.caller(sign(EC, claims()))).isEqualTo(ALICE);
+            assertThat(asked.refusal(sign(EC, claims("aud", null, "token_use", "access", "client_id", "shop"))))
+                    .endsWith("must be \"console\", was \"shop\"");
+            assertThat(List.of(
+                            claims("aud", "shop", "token_use", "access", "client_id", "console"),
+                            claims("aud", List.of(), "token_use", "access", "client_id", "console"),
+                            claims("aud", null, "token_use", "id", "client_id", "console"),
+                            claims("aud", null, "client_id", "console")))
+                    .allMatch(claims -> asked.refusal(sign(EC, claims)).contains("audience (aud) must be"));
+        }
+    }
+
+    @Test
     void shouldRequireTheIssuerToTheLetter() {
         assertThat(refusal("iss", ISSUER + "/")).endsWith("one of [\"" + ISSUER + "\"], was \"" + ISSUER + "/\"");
         assertThat(refusal("iss", null)).endsWith("was missing");
