@@ -332,6 +332,30 @@ paths:
                    {$ref: '#/components/parameters/IfMatch'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Rollback'}}}}
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+  /v1/shared-commits/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    get:
+      operationId: getSharedCommits
+      summary: The commits since a moment that also changed other namespaces.
+      parameters: [{name: since, in: query, required: true, schema: {$ref: '#/components/schemas/Moment'}},
+                   {name: key, in: query, schema: {type: string}, description: Only the commits that changed this key.}]
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/SharedCommits'}}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/reverts/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    post:
+      operationId: revert
+      summary: Undoes one commit in all its namespaces.
+      description: Its keys and lists get their values from before it, even if they were changed since. Schemas stay.
+      parameters: [{name: revision, in: query, required: true, schema: {$ref: '#/components/schemas/Moment'}, description: It must have changed this namespace.},
+                   {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
+                   {$ref: '#/components/parameters/IfMatch'}]
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/labels/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
                  {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -915,6 +939,11 @@ components:
       namespaces: {type: object, additionalProperties: {$ref: '#/components/schemas/NamespacePatch'}}}}
     RuleChanges: {type: object, additionalProperties: false, required: [rules], properties: {
       rules: {$ref: '#/components/schemas/NewValues', description: By target.}}}
+    SharedCommits: {type: object, additionalProperties: false, required: [commits], properties: {
+      more: {type: boolean, description: Only the last 200 commits of the namespace were looked at.},
+      commits: {type: array, items: {type: object, additionalProperties: false, required: [revision, namespaces, unreadable], properties: {
+        revision: {$ref: '#/components/schemas/Revision'}, namespaces: {$ref: '#/components/schemas/Texts', description: The others that the caller may read.},
+        unreadable: {type: integer, description: How many more there are.}}}}}}
     Rollback: {type: object, additionalProperties: false, required: [to], properties: {
       to: {$ref: '#/components/schemas/Moment'}, keys: {$ref: '#/components/schemas/Texts', description: Default all.},
       withRules: {type: boolean, description: 'Also the rules of the namespace, which needs SCHEMA.'}}}
@@ -1215,12 +1244,14 @@ components:
     Comparisons: {type: object, additionalProperties: false, required: [position, differences], properties: {
       position: {$ref: '#/components/schemas/Position'},
       differences: {type: array, items: {$ref: '#/components/schemas/Difference'}},
+      lists: {type: object, additionalProperties: {$ref: '#/components/schemas/Texts'}, description: 'By namespace, the lists that differ.'},
       next: {type: string, description: 'The start of the next page.'}}}
     Entries: {type: object, additionalProperties: false, required: [position, keys, unreadableLayers, entries], properties: {
       position: {$ref: '#/components/schemas/Position'},
       keys: {type: integer, format: int64, description: 'Of the namespace itself.'},
       unreadableLayers: {$ref: '#/components/schemas/Texts'},
       entries: {type: array, items: {$ref: '#/components/schemas/Entry'}},
+      lists: {$ref: '#/components/schemas/Texts', description: The lists to which entries belong.},
       next: {type: string}}}
     Entry: {type: object, additionalProperties: false, required: [key, value, layer, overrides, changed], properties: {
       key: {type: string},
@@ -1242,7 +1273,8 @@ components:
       order: {$ref: '#/components/schemas/Texts', description: These keys come first.},
       format: {type: string, enum: [properties, yaml, json]},
       changes: {$ref: '#/components/schemas/NewValues'}}}
-    Text: {type: object, additionalProperties: false, required: [position, text], properties: {
+    Text: {type: object, additionalProperties: false, required: [position, revision, text], properties: {
+      revision: {$ref: '#/components/schemas/Revision'},
       position: {$ref: '#/components/schemas/Position'},
       text: {type: string}}}
     TwoTexts: {type: object, additionalProperties: false, required: [format, before, after], properties: {
@@ -1252,6 +1284,8 @@ components:
     TextChanges: {type: object, additionalProperties: false, required: [changes], properties: {
       order: {$ref: '#/components/schemas/Texts', description: 'The keys of the second text, if some came or moved.'},
       moves: {type: boolean, description: Whether keys of the first text moved.},
+      lists: {type: array, description: 'The lists that differ, each whole as in the second text.', items: {type: object, additionalProperties: false,
+        required: [name, values], properties: {name: {type: string}, values: {type: object, additionalProperties: {type: string}}}}},
       changes: {type: object, additionalProperties: {type: [string, 'null']}}}}
     Activity: {type: object, additionalProperties: false, required: [position, changed], properties: {
       position: {$ref: '#/components/schemas/Position'},

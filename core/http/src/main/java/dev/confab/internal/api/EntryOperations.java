@@ -55,7 +55,19 @@ final class EntryOperations {
                         .filter(key -> key.equals(values.counting(key)))
                         .map(key -> entry(call, values, key))
                         .toList(),
+                lists(state, values, keys.page()),
                 keys.next());
+    }
+
+    /** The first item of a list may be on another page. */
+    private static List<String> lists(State state, LayeredValues values, List<String> keys) {
+        List<String> related = keys.stream()
+                .filter(key -> key.contains("[") && key.equals(values.counting(key)))
+                .map(key -> Map.entry(Objects.requireNonNull(values.layerNameOf(key)), Namespace.rootOf(key)))
+                .distinct()
+                .flatMap(root -> state.namespace(root.getKey()).related(root.getValue()).stream())
+                .toList();
+        return List.copyOf(ListOperations.concerned(keys, keys, related).keySet());
     }
 
     /** The readers of a shared layer are other tenants too, so without the right to read below it only the namespace's own applications are named. */

@@ -7,9 +7,13 @@ import dev.confab.internal.api.message.WriteMessages.ListBody;
 import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.Namespace;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads and writes of a list as a whole. */
 final class ListOperations {
@@ -76,6 +80,16 @@ final class ListOperations {
         return write.answer(without.map(index -> list.removeItem((int) Math.min(index, Integer.MAX_VALUE)))
                 .orElseGet(list::renumber)
                 .join());
+    }
+
+    /** Returns the lists to which some of those keys belong, each with its keys in both sets. */
+    static Map<String, List<String>> concerned(
+            Collection<String> keys, Collection<String> before, Collection<String> after) {
+        Set<String> some = Set.copyOf(keys);
+        Map<String, List<String>> lists = ListKeys.grouped(
+                Stream.concat(after.stream(), before.stream()).distinct().toList());
+        lists.values().removeIf(items -> items.stream().noneMatch(some::contains));
+        return lists;
     }
 
     /** What a read of a missing key says. */

@@ -47,7 +47,7 @@ final class RollbackOperation {
     }
 
     /** Each is from {@code namespace@revision}. */
-    private static Map<String, Comparison> byNamespace(List<Comparison> differences) {
+    static Map<String, Comparison> byNamespace(List<Comparison> differences) {
         Map<String, Comparison> named = new LinkedHashMap<>();
         differences.forEach(each ->
                 named.put(each.from().substring(0, each.from().lastIndexOf('@')), each));

@@ -84,6 +84,9 @@ final class Routes {
             Route.tagged("/v1/history/{namespace}", "key last upTo pageBytes", BLOCKING, HistoryOperations::history),
             Route.tagged("/v1/differences/{namespace}", "from to with", BLOCKING, HistoryOperations::difference),
             Route.json("POST /v1/rollbacks/{namespace}", WRITE_OR_DRY_RUN, WITH_BODY, RollbackOperation::rollback),
+            Route.json("GET /v1/shared-commits/{namespace}", "since key", BLOCKING, CommitOperations::shared),
+            Route.json(
+                    "POST /v1/reverts/{namespace}", WRITE_OR_DRY_RUN + " revision", BLOCKING, CommitOperations::revert),
             Route.tagged("/v1/labels/{namespace}", "", MEMORY, LabelOperations::list),
             Route.json("PUT /v1/labels/{namespace}", WRITE + " label revision move", BLOCKING, LabelOperations::set),
             Route.json("DELETE /v1/labels/{namespace}", WRITE + " label", BLOCKING, LabelOperations::remove),

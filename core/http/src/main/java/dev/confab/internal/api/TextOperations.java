@@ -4,13 +4,16 @@ import dev.confab.format.ConfigFormat;
 import dev.confab.format.ConfigFormatException;
 import dev.confab.format.FormatLimits;
 import dev.confab.history.Comparison;
+import dev.confab.internal.api.message.BrowseMessages.ChangedList;
 import dev.confab.internal.api.message.BrowseMessages.ParseBody;
 import dev.confab.internal.api.message.BrowseMessages.RenderBody;
 import dev.confab.internal.api.message.BrowseMessages.TextChanges;
 import dev.confab.internal.api.message.BrowseMessages.TextView;
 import dev.confab.internal.api.plan.OrderChange;
 import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.Namespace;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A namespace as a text to edit, and what an edit has changed. Only the difference between two texts is written, so untouched values keep every byte. */
@@ -46,6 +50,11 @@ final class TextOperations {
         }
         call.reserve(BYTES_PER_CHAR * stored.bytes());
         Map<String, String> drafted = call.valuesInOrder(namespace);
+        body.changes().keySet().stream()
+                .flatMap(key -> Stream.ofNullable(ListKeys.listOfWhole(key)))
+                .flatMap(list -> ListKeys.of(stored, list).stream())
+                .filter(key -> !body.changes().containsKey(key))
+                .forEach(drafted::remove);
         body.changes().forEach((key, value) -> drafted.compute(key, (same, old) -> value));
         Map<String, String> values = body.order().isEmpty() ? drafted : inOrder(drafted, body.order());
         AtomicInteger count = new AtomicInteger();
@@ -54,6 +63,7 @@ final class TextOperations {
                         .replaceAll(mask -> "<$1-" + count.incrementAndGet() + ">")));
         return new TextView(
                 call.position().toString(),
+                call.state().revision(),
                 values.isEmpty() ? "" : format(body.format()).renderInOrder(values));
     }
 
@@ -76,12 +86,20 @@ final class TextOperations {
             }
             changes.put(key, after.get(key));
         }
+        List<ChangedList> lists = new ArrayList<>();
+        ListOperations.concerned(changes.keySet(), before.keySet(), after.keySet())
+                .forEach((name, keys) -> {
+                    Map<String, String> items = new LinkedHashMap<>();
+                    keys.forEach(key -> items.computeIfAbsent(key, after::get));
+                    lists.add(new ChangedList(name, items));
+                });
         OrderChange.Kind kind =
                 call.keepsOrder() ? OrderChange.of(before, after.keySet()).kind() : OrderChange.Kind.NONE;
         return new TextChanges(
                 changes,
                 kind == OrderChange.Kind.NONE ? Optional.empty() : Optional.of(List.copyOf(after.keySet())),
-                kind == OrderChange.Kind.MOVES);
+                kind == OrderChange.Kind.MOVES,
+                lists);
     }
 
     private static Map<String, String> parse(Call call, String text, String format) {

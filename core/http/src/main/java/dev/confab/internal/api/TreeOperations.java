@@ -11,9 +11,11 @@ import dev.confab.internal.state.SystemNamespaces;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Namespaces as a tree, and the comparison of two of its branches. */
@@ -73,18 +75,24 @@ final class TreeOperations {
                     "there is no namespace that you may read at or below " + from + " or " + to);
         }
         List<DifferenceView> differences = new ArrayList<>();
+        Map<String, List<String>> lists = new TreeMap<>();
         for (String ending : endings.tailSet(start.orElse(""))) {
             if (differences.size() == PAGE_DIFFERENCES) {
-                return new ComparisonPage(call.position().toString(), differences, Optional.of(ending));
+                return new ComparisonPage(call.position().toString(), differences, lists, Optional.of(ending));
             }
             String source = call.requireReadable(from + ending);
             String target = call.requireReadable(to + ending);
-            Comparison comparison = Comparison.of(target, call.values(target), source, call.values(source));
+            Map<String, String> before = call.values(target);
+            Map<String, String> after = call.values(source);
+            Comparison comparison = Comparison.of(target, before, source, after);
             if (!comparison.isEmpty()) {
+                Set<String> names = ListOperations.concerned(comparison.keys(), before.keySet(), after.keySet())
+                        .keySet();
+                lists.put(target, List.copyOf(names));
                 differences.add(Views.difference(
                         call.state(), target, comparison, call.state().seals().covers(source)));
             }
         }
-        return new ComparisonPage(call.position().toString(), differences, Optional.empty());
+        return new ComparisonPage(call.position().toString(), differences, lists, Optional.empty());
     }
 }

@@ -1,12 +1,16 @@
 package dev.confab.internal.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.http.HttpApi;
 import dev.confab.internal.api.message.BrowseMessages.EntryPage;
+import dev.confab.internal.api.message.HistoryMessages.SharedCommit;
+import dev.confab.internal.api.message.HistoryMessages.SharedCommits;
 import dev.confab.internal.json.Json;
 import dev.confab.testing.TestSealKey;
 import java.net.URI;
@@ -147,6 +151,64 @@ final class ConsoleRoutesTest extends SharedCluster {
         assertThat(served.team.send("GET tree?in=prod").text())
                 .contains("prod/team")
                 .doesNotContain("foreign");
+    }
+
+    @Test
+    void shouldNameTheOtherNamespacesOfACommitOnlyToTheirReaders() {
+        long revision = changeBoth("prod/team/half", "prod/other-half");
+        String shared = "GET shared-commits/prod/team/half?since=" + (revision - 1);
+
+        assertThat(admin.send(shared).json().as(SharedCommits.class).commits())
+                .containsExactly(new SharedCommit(revision, List.of("prod/other-half"), 0));
+        assertThat(served.team.send(shared).json().as(SharedCommits.class).commits())
+                .containsExactly(new SharedCommit(revision, List.of(), 1));
+        assertThat(served.team
+                        .send("POST reverts/prod/team/half?revision=" + revision)
+                        .is("403 denied")
+                        .text())
+                .doesNotContain("other-half");
+    }
+
+    @Test
+    void shouldUndoACommitInAllItsNamespacesAndKeepLaterChanges() {
+        long revision = changeBoth("prod/orders", "prod/billing");
+        admin.send("PUT keys/prod/billing/later stays").is("200");
+
+        admin.send("POST reverts/prod/orders?revision=" + revision).is("200");
+
+        assertThat(admin.send("GET namespaces/prod/orders").json().textsByName("values"))
+                .isEqualTo(Map.of("broker", "old", "hosts[0]", "a"));
+        assertThat(admin.send("GET namespaces/prod/billing").json().textsByName("values"))
+                .isEqualTo(Map.of("broker", "old", "hosts[0]", "a", "later", "stays"));
+        admin.send("POST reverts/prod/untouched?revision=" + revision).is("404 not-found");
+    }
+
+    /** Returns the revision of the second of two commits to both namespaces. */
+    private static long changeBoth(String one, String other) {
+        for (String values : List.of("'broker':'old','hosts[0]':'a'", "'broker':'new','hosts[0]':'a','hosts[1]':'b'")) {
+            String patch = "':{'values':{" + values + "}}";
+            admin.send("PATCH namespaces {'namespaces':{'" + one + patch + ",'" + other + patch + "}}")
+                    .is("200");
+        }
+        return served.node.head().revision();
+    }
+
+    @Test
+    void shouldLetThePageConnectOnlyToTheIssuerAndTheNamedOrigins(@TempDir Path home) throws Exception {
+        int port = FreePorts.port();
+        HttpApi api = ServedCluster.api(home, port).console("https://login.invalid/pool", "console", "openid");
+
+        assertThatIllegalArgumentException().isThrownBy(() -> api.loginOrigins("https://*.invalid"));
+        assertThatIllegalArgumentException().isThrownBy(() -> api.loginOrigins("https://a.invalid; script-src *"));
+        assertThatIllegalArgumentException().isThrownBy(() -> api.console().loginAudience("confab"));
+        try (Confab node = Confab.start(ConfabOptions.builder()
+                .httpApi(api.loginOrigins("https://tokens.invalid"))
+                .build())) {
+            node.awaitReady(Duration.ofMinutes(1));
+            assertThat(get(port, "").headers().firstValue("Content-Security-Policy"))
+                    .get(STRING)
+                    .endsWith("connect-src 'self' https://login.invalid https://tokens.invalid");
+        }
     }
 
     @Test

@@ -121,6 +121,10 @@ final class ServedCluster implements AutoCloseable {
                 GET differences/NS?with=prod/other
                 POST rollbacks/NS?dryRun=true {'to':'good','keys':['a']}
                 POST rollbacks/NS {'to':'good','withRules':true}
+                PUT labels/NS?label=undone
+                GET shared-commits/NS?since=good&key=a
+                POST reverts/NS?revision=undone&dryRun=true
+                DELETE labels/NS?label=undone
                 DELETE labels/NS?label=good
                 GET adoption?revision=2&revision=3&wait=10ms
                 POST rollouts?dryRun=true {'namespaces':{'NS':{'values':{'a':'7'}}},'steps':['10%'],'requests':true}

@@ -398,6 +398,11 @@ public final class History implements ReplicaObserver, AutoCloseable {
         return reads.audit(range);
     }
 
+    /** Returns the revisions of the commits that {@link #page} would read, newest first. */
+    public List<Long> revisions(String namespace, @Nullable String key, HistoryRange range) {
+        return reads.revisions(namespace, key, range);
+    }
+
     /** Returns the stored sizes of the commits that {@link #page}, or without a namespace {@link #audit}, would read, newest first. */
     public List<Integer> recordBytes(@Nullable String namespace, @Nullable String key, HistoryRange range) {
         return reads.recordBytes(namespace, key, range);
@@ -426,13 +431,18 @@ public final class History implements ReplicaObserver, AutoCloseable {
 
     /** Returns that commit without its changes; empty if it is not kept. */
     public Optional<AuditEntry> header(long revision) {
+        return scan(revision, change -> {});
+    }
+
+    /** As {@link #scan(CommitStamp, Consumer)}, for the commit that has this revision now. */
+    public Optional<AuditEntry> scan(long revision, Consumer<AuditChange> action) {
         if (!isOn()) {
             return Optional.empty();
         }
         Optional<CommitStamp> stamp = historyStore.look(state -> Optional.of(state.index())
                 .filter(index -> revision > index.base() && revision <= index.last())
                 .map(index -> new CommitStamp(revision, index.millisOf(revision))));
-        return stamp.flatMap(kept -> reads.scan(kept, change -> {}));
+        return stamp.flatMap(kept -> reads.scan(kept, action));
     }
 
     /** Returns the requests that were refused at that revision or later, newest first. */

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,16 +125,25 @@ final class HistoryReads {
     List<Integer> recordBytes(@Nullable String namespace, @Nullable String key, HistoryRange range) {
         return history.look(historyState -> {
             HistoryIndex index = historyState.index();
-            List<Long> revisions = namespace == null
-                    ? index.newestFirst(range)
-                    : Optional.ofNullable(index.namespace(namespace))
-                            .map(own -> own.newestFirst(key, range))
-                            .orElse(List.of());
-            return revisions.stream()
-                    .limit(range.commitsMax())
+            return revisions(index, namespace, key, range)
                     .map(revision -> index.body(revision).length())
                     .toList();
         });
+    }
+
+    List<Long> revisions(String namespace, @Nullable String key, HistoryRange range) {
+        return history.look(
+                state -> revisions(state.index(), namespace, key, range).toList());
+    }
+
+    private static Stream<Long> revisions(
+            HistoryIndex index, @Nullable String namespace, @Nullable String key, HistoryRange range) {
+        List<Long> revisions = namespace == null
+                ? index.newestFirst(range)
+                : Optional.ofNullable(index.namespace(namespace))
+                        .map(own -> own.newestFirst(key, range))
+                        .orElse(List.of());
+        return revisions.stream().limit(range.commitsMax());
     }
 
     List<CommitStamp> lastCommits(int max) {

@@ -3,12 +3,15 @@ package dev.confab.internal.state;
 import dev.confab.internal.schema.Ascii;
 import dev.confab.internal.schema.Schema;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +76,27 @@ public final class ListKeys {
         List<String> lists = new ArrayList<>();
         indexes(key).forEach(index -> lists.add(KeyGroups.uniform(index.list())));
         lists.add(KeyGroups.uniform(key));
+        return lists;
+    }
+
+    /**
+     * Groups keys by the name of their outermost list. Only what has an item {@code [0]} among them counts, so the keys of a map such as
+     * {@code errors[404]} are left out.
+     */
+    public static Map<String, List<String>> grouped(Collection<String> keys) {
+        Map<String, String> names = new HashMap<>();
+        keys.stream()
+                .flatMap(key -> Stream.ofNullable(listStartedBy(key)))
+                .forEach(name -> names.putIfAbsent(KeyGroups.uniform(name), name));
+        Map<String, List<String>> lists = new TreeMap<>();
+        for (String key : keys) {
+            listsOf(key).stream()
+                    .filter(names::containsKey)
+                    .findFirst()
+                    .map(names::get)
+                    .ifPresent(name -> lists.computeIfAbsent(name, any -> new ArrayList<>())
+                            .add(key));
+        }
         return lists;
     }
 

@@ -23,6 +23,7 @@ public interface BrowseMessages {
             long keys,
             List<String> unreadableLayers,
             List<EntryView> entries,
+            List<String> lists,
             Optional<String> next) {}
 
     record EntryView(
@@ -43,17 +44,25 @@ public interface BrowseMessages {
 
     record RightView(Optional<String> missing) {}
 
-    record ComparisonPage(String position, List<DifferenceView> differences, Optional<String> next) {}
+    record ComparisonPage(
+            String position,
+            List<DifferenceView> differences,
+            Map<String, List<String>> lists,
+            Optional<String> next) {}
 
     record RenderBody(String format, @Json.WithNulls Map<String, @Nullable String> changes, List<String> order) {}
 
-    record TextView(String position, String text) {}
+    record TextView(String position, long revision, String text) {}
 
     record ParseBody(String format, String before, String after) {}
+
+    /** A list with all its values in the new text, the masked ones too. */
+    record ChangedList(String name, Map<String, String> values) {}
 
     /** It has the order of the new text if keys came or changed places, and {@code moves} says the latter. */
     record TextChanges(
             @Json.WithNulls Map<String, @Nullable String> changes,
             Optional<List<String>> order,
-            @Json.Flag boolean moves) {}
+            @Json.Flag boolean moves,
+            List<ChangedList> lists) {}
 }

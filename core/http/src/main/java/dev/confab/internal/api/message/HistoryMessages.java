@@ -35,6 +35,13 @@ public interface HistoryMessages {
             Optional<Long> rolledBackBy,
             List<ChangeView> changes) {}
 
+    /** With {@code more} if older commits were not looked at. */
+    record SharedCommits(
+            List<SharedCommit> commits, @Json.Flag boolean more) {}
+
+    /** The other namespaces of a commit: the names of those that the caller may read, and the number of the rest. */
+    record SharedCommit(long revision, List<String> namespaces, long unreadable) {}
+
     record AuditView(List<AuditedCommit> commits, Optional<Long> next) {}
 
     record AuditedCommit(

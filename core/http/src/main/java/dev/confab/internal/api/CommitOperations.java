@@ -1,0 +1,97 @@
+package dev.confab.internal.api;
+
+import dev.confab.Rollback;
+import dev.confab.history.HistoryRange;
+import dev.confab.internal.api.message.HistoryMessages.SharedCommit;
+import dev.confab.internal.api.message.HistoryMessages.SharedCommits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+
+/** Commits as a whole, across their namespaces. */
+final class CommitOperations {
+
+    private static final int COMMITS_MAX = 200;
+
+    private CommitOperations() {}
+
+    /** The commits of which a rollback of one namespace would undo only a part. */
+    static Record shared(Call call) {
+        String namespace = call.readableNamespace();
+        long since = HistoryOperations.revision(call, namespace, call.query().require("since"));
+        List<Long> revisions = call
+                .node()
+                .history()
+                .revisions(namespace, call.query().find("key").orElse(null), HistoryRange.last(COMMITS_MAX + 1))
+                .stream()
+                .filter(revision -> revision > since)
+                .toList();
+        List<SharedCommit> commits = new ArrayList<>();
+        revisions.stream().limit(COMMITS_MAX).forEach(revision -> {
+            Set<String> others = new TreeSet<>();
+            forEachValue(call, revision, (name, key) -> others.add(name));
+            others.remove(namespace);
+            call.reserveEntries(others.size());
+            List<String> readable = others.stream().filter(call::mayRead).toList();
+            if (!others.isEmpty()) {
+                commits.add(new SharedCommit(revision, readable, others.size() - (long) readable.size()));
+            }
+        });
+        return new SharedCommits(commits, revisions.size() > COMMITS_MAX);
+    }
+
+    /** Gives the keys that a commit changed their values from before it. A list goes back whole. */
+    static Record revert(Call call) {
+        String namespace = call.readableNamespace();
+        long revision = HistoryOperations.revision(call, namespace, call.query().require("revision"));
+        Write write = new Write(call);
+        Rollback rollback = call.author().rollback().to(revision - 1);
+        Conditions.of(call).revision().ifPresent(rollback::ifRevision);
+        changedKeys(call, namespace, revision).forEach((name, keys) -> {
+            write.requireWrite(name, keys);
+            rollback.keys(name, keys.toArray(String[]::new));
+            ListOperations.concerned(keys, keys, call.state().namespace(name).keys())
+                    .keySet()
+                    .forEach(list -> rollback.list(name, list));
+        });
+        return write.isDryRun()
+                ? write.dryRunAnswer(
+                        rollback.dryRun(),
+                        RollbackOperation.byNamespace(rollback.preview().differences()))
+                : write.answer(rollback.commit().join());
+    }
+
+    /** Its refusals name no namespace that the caller may not read. */
+    private static Map<String, List<String>> changedKeys(Call call, String namespace, long revision) {
+        Map<String, List<String>> keys = new TreeMap<>();
+        forEachValue(
+                call,
+                revision,
+                (name, key) ->
+                        keys.computeIfAbsent(name, any -> new ArrayList<>()).add(key));
+        if (!keys.containsKey(namespace)) {
+            throw new Problem(
+                    Problem.Type.NOT_FOUND,
+                    "the history has no revision " + revision + " that changed a value of " + namespace);
+        } else if (!keys.keySet().stream().allMatch(call::mayRead)) {
+            throw new Problem(
+                    Problem.Type.DENIED,
+                    "revision " + revision
+                            + " also changed namespaces that you may not read; ask an administrator to undo it");
+        }
+        keys.values().forEach(some -> call.reserveEntries(some.size()));
+        return keys;
+    }
+
+    private static void forEachValue(Call call, long revision, BiConsumer<String, String> action) {
+        call.node().history().scan(revision, change -> {
+            if (change.what().equals("value")) {
+                action.accept(change.namespace(), change.key());
+            }
+        });
+    }
+}
