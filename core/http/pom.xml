@@ -41,6 +41,11 @@
         <directory>src/console/app</directory>
         <targetPath>META-INF/confab-console</targetPath>
       </resource>
+      <resource>
+        <!-- Unchanged copies from npm, which "npm run check" compares. -->
+        <directory>src/console/vendor</directory>
+        <targetPath>META-INF/confab-console/lib</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>
@@ -66,7 +71,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The console's libraries. src/console/package.json has the same versions, for their types. -->
+            <!-- src/console/package.json has the same version, for the types. -->
             <id>console</id>
             <phase>generate-resources</phase>
             <goals>
@@ -81,15 +86,6 @@
                   <artifactId>preact</artifactId>
                   <version>10.28.0</version>
                   <includes>**/dist/preact.umd.js,**/dist/hooks.umd.js</includes>
-                  <fileMappers>
-                    <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
-                  </fileMappers>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>keycloak-js</artifactId>
-                  <version>25.0.4</version>
-                  <includes>**/dist/keycloak.min.js</includes>
                   <fileMappers>
                     <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
                   </fileMappers>

@@ -6,5 +6,5 @@ type Query = Record<string, string | number | boolean | (string | number)[] | nu
 interface Window {
   preact: typeof import('preact');
   preactHooks: typeof import('preact/hooks');
-  Keycloak: new (config: { oidcProvider: string; clientId: string }) => import('keycloak-js').default;
+  oidc: typeof import('oidc-client-ts');
 }

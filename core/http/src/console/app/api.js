@@ -121,7 +121,7 @@ async function request(path, { query, body, method = body ? 'POST' : 'GET', ifMa
     }
     written = undefined; // it may be from before a restore
     if (response.status === 401 && asked === session.value) {
-        setToken('', `Log in again: ${json.detail}.`);
+        setToken('', `The node refused your token: ${json.detail}. Log in again, or tell the node’s administrator.`);
     }
     throw Problem.of(json);
 }

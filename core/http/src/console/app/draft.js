@@ -1,5 +1,6 @@
 // The changes that the user has not saved yet. They outlast a reload and a new login.
 import { Shared } from './preact.js';
+import { isInList, replacedList } from './lists.js';
 import { storageKey } from './session.js';
 
 /**
@@ -8,6 +9,7 @@ import { storageKey } from './session.js';
  * @property {string} key
  * @property {string | null} value null to remove the key
  * @property {string} base the position that the user saw; the namespace must not have changed since
+ * @property {string} [mask] shown in the place of a secret that the user has not seen
  * @property {string[]} [order] all keys of an edited text; such a change has the empty key
  * @property {boolean} [moves] whether that order moves keys that exist
  */
@@ -21,35 +23,55 @@ export function setDraft(changes) {
     draft.set(changes);
 }
 
-/** A key that is edited again keeps its base, since the user began with the draft's value. @param {Change[]} changes */
-export function addToDraft(changes) {
-    const byKey = new Map(draft.value.map((old) => [JSON.stringify([old.namespace, old.key]), old]));
-    for (const change of changes) {
-        if (/••••••|<(hidden|sealed)(-\d+)?>/.test(change.value ?? '')) {
-            throw new Error(`${change.key} has a mask in it. Write its whole value.`);
-        }
-        const id = JSON.stringify([change.namespace, change.key]);
-        byKey.set(id, { ...change, base: byKey.get(id)?.base ?? change.base });
+/** @param {string} text */
+export const hasMask = (text) => /••••••|<(hidden|sealed)(-\d+)?>/.test(text);
+
+/**
+ * Asks before it replaces a change that the user did not begin with, and throws if they decline.
+ * @param {{namespace: string, base: string, seen?: Change[]}} origin with the part of the draft that the user began with
+ * @param {Omit<Change, 'namespace' | 'base'>[]} changes
+ */
+export function addToDraft({ namespace, base, seen = [] }, changes) {
+    const masked = changes.find(({ value, mask }) => !mask && hasMask(value ?? ''));
+    if (masked) {
+        throw new Error(`${masked.key} has a mask in it. Write its whole value.`);
     }
-    setDraft([...byKey.values()]);
+    const replaced = new Set(draftOf(namespace).filter(replacedBy(changes)));
+    const known = new Set([...seen, ...changes].map(contentOf));
+    const lost = [...replaced].find((old) => !known.has(contentOf(old)));
+    if (lost && !confirm(`Your draft has another change of ${lost.key || 'the order'}. Replace it?`)) {
+        throw new Error('The draft stays as it was.');
+    }
+    // what is edited again keeps its base, since the user began with the draft's value
+    const bases = new Map([...replaced].map((old) => [old.key, old.base]));
+    const added = changes.map((change) => ({ ...change, namespace, base: bases.get(change.key) ?? base }));
+    setDraft([...draft.value.filter((old) => !replaced.has(old)), ...added]);
 }
 
-/** Discards the draft and the unsaved texts, unless that user wrote them. @param {string} user empty for nobody */
-export function keepOnlyWorkOf(user) {
-    if (sessionStorage.getItem(storageKey('user')) !== user) {
-        Object.keys(sessionStorage)
-            .filter((name) => name.startsWith(storageKey('work:')))
-            .forEach((name) => sessionStorage.removeItem(name));
-        sessionStorage.setItem(storageKey('user'), user);
-        setDraft([]);
-    }
+/** @param {Omit<Change, 'namespace' | 'base'>} change */
+const contentOf = ({ key, value, order }) => JSON.stringify([key, value, order]);
+
+/** Returns a test for the keys that those changes write, with all of their lists. @param {{key: string, value: string | null}[]} changes */
+export function replacedBy(changes) {
+    const keys = new Set(changes.map(({ key }) => key));
+    const lists = changes.flatMap((change) => replacedList(change) ?? []);
+    return (/** @type {{key: string}} */ { key }) => keys.has(key) || lists.some((list) => isInList(list, key));
 }
 
 /** @param {string} namespace */
-export function draftOf(namespace) {
-    const own = draft.value.filter((change) => change.namespace === namespace && !change.order);
-    return Object.fromEntries(own.map((change) => [change.key, change.value]));
-}
+export const draftOf = (namespace) => draft.value.filter((change) => change.namespace === namespace);
 
-/** @param {string} namespace */
-export const orderOf = (namespace) => draft.value.find((change) => change.namespace === namespace && change.order);
+/** @param {Change[]} changes */
+export const valuesOf = (changes) => Object.fromEntries(changes.filter(({ order }) => !order).map(({ key, value }) => [key, value]));
+
+/** Groups the changes that can be taken out only together: a list begins with its `name[..]`. @param {Change[]} changes */
+export function unitsOf(changes) {
+    const rest = new Set(changes);
+    const lists = changes
+        .filter((whole) => replacedList(whole) && rest.delete(whole))
+        .map((whole) => {
+            const isItem = replacedBy([whole]);
+            return [whole, ...changes.filter((item) => item.namespace === whole.namespace && isItem(item) && rest.delete(item))];
+        });
+    return [...lists, ...[...rest].map((change) => [change])];
+}

@@ -1,47 +1,51 @@
 // The frame of the console: login, navigation, and the view that the address names.
 import { Shared, h, render, useEffect, useLayoutEffect } from './preact.js';
 import { connection, follow, useApi, warnings } from './api.js';
-import { draft, keepOnlyWorkOf } from './draft.js';
-import { completeLogin, logInAtProvider, provider, session, setToken } from './session.js';
-import { Form, address, all, button, field, go, link, loaded, muted, note, submit } from './ui.js';
+import { draft, unitsOf } from './draft.js';
+import { provider } from './provider.js';
+import { completeLogin, logInAtProvider, session, setToken } from './session.js';
+import { ErrorBoundary, Form, address, all, button, field, go, link, loaded, muted, note, submit } from './ui.js';
 import { Access } from './views/access.js';
 import { Arrival } from './views/arrival.js';
 import { Browse } from './views/browse.js';
 import { Cluster } from './views/cluster.js';
 import { Compare } from './views/compare.js';
-import { Difference, History, Rollback } from './views/history.js';
+import { Difference, History } from './views/history.js';
 import { Review } from './views/review.js';
+import { Rollback, Undo } from './views/rollback.js';
 import { Pending, Rollout, Rollouts } from './views/rollouts.js';
 import { Search } from './views/search.js';
 import { TextEditor } from './views/text.js';
 import { Tree } from './views/tree.js';
+import { handTabTo, hasUnsaved, owner, work } from './work.js';
 
-/** @type {Map<string, import('preact').FunctionComponent<import('./ui.js').ViewProps>>} */
-const VIEWS = new Map(
-    Object.entries({
-        browse: Browse,
-        search: Search,
-        text: TextEditor,
-        draft: Review,
-        arrival: Arrival,
-        history: History,
-        difference: Difference,
-        rollback: Rollback,
-        compare: Compare,
-        rollouts: Rollouts,
-        rollout: Rollout,
-        pending: Pending,
-        cluster: Cluster,
-        access: Access,
-    }),
-);
+/** Each with the parameters that its address must have. @type {Record<string, [import('preact').FunctionComponent<import('./ui.js').ViewProps>, ...string[]]>} */
+const VIEWS = {
+    browse: [Browse],
+    search: [Search],
+    text: [TextEditor, 'ns'],
+    draft: [Review],
+    arrival: [Arrival, 'revision'],
+    history: [History, 'ns'],
+    difference: [Difference, 'ns'],
+    rollback: [Rollback, 'ns', 'to'],
+    undo: [Undo, 'ns', 'revision'],
+    compare: [Compare],
+    rollouts: [Rollouts],
+    rollout: [Rollout, 'id'],
+    pending: [Pending],
+    cluster: [Cluster],
+    access: [Access],
+};
 
+const root = document.getElementById('app') ?? document.body;
+render(h('p', { class: 'loading', role: 'status' }, 'Logging in…'), root);
 await completeLogin();
 const hash = new Shared(location.hash);
 addEventListener('hashchange', () => completeLogin().then(() => hash.set(location.hash)));
 render(
-    h(() => (session.use().token ? h(Console, { key: session.value.token }) : h(Login, null)), null),
-    document.getElementById('app') ?? document.body,
+    h(() => (session.use().token ? h(ErrorBoundary, { key: session.value.token }, h(Console, null)) : h(Login, null)), null),
+    root,
 );
 
 function Login() {
@@ -51,7 +55,8 @@ function Login() {
         { class: 'login' },
         h('h1', null, 'Confab'),
         notice && note('warn', notice),
-        draft.value.length > 0 && note('info', 'Your draft is kept.'),
+        provider.isUnknown && note('warn', 'The node did not say how to log in. Reload this page, or paste a token.'),
+        hasUnsaved() && note('info', 'Your draft is kept.'),
         provider.issuer && h(Form, { onSubmit: logInAtProvider }, submit(`Log in at ${new URL(provider.issuer).host}`)),
         h(
             Form,
@@ -66,12 +71,9 @@ function Login() {
 function Console() {
     const [, name, query] = hash.use().match(/^#\/(\w+)\??(.*)/) ?? ['', 'browse', ''];
     const at = Object.fromEntries(new URLSearchParams(query));
-    const View = VIEWS.get(name) ?? (() => note('bad', 'There is no such page. ', link('Browse the namespaces', 'browse')));
+
     const caller = useApi('Caller', 'caller');
-    const user = caller.data?.principals[0];
-    if (user) {
-        keepOnlyWorkOf(user);
-    }
+
     useEffect(() => {
         const stop = new AbortController();
         follow(undefined, stop.signal);
@@ -83,27 +85,53 @@ function Console() {
         scrollTo(0, 0);
     }, [hash.value]);
     return all(
-        h(Header, { view: name, caller: caller.data }),
+        h(ErrorBoundary, null, h(Header, { view: name, caller: caller.data })),
         h(ConnectionNotice, null),
-        h(WriteWarnings, null),
+        h(ErrorBoundary, null, h(WriteWarnings, null)),
         h(
             'div',
             { class: 'page' },
-            h('nav', { 'aria-label': 'Namespaces', class: 'tree' }, h(Tree, { current: at.ns ?? '' })),
+            h('nav', { 'aria-label': 'Namespaces', class: 'tree' }, h(ErrorBoundary, null, h(Tree, { current: at.ns ?? '' }))),
             h(
                 'main',
                 { tabIndex: -1 },
-                loaded(caller, () => h(View, { key: hash.value, at })),
+                loaded(caller, (data) => h(ErrorBoundary, { key: hash.value }, h(Page, { name, at, caller: data }))),
             ),
         ),
     );
+}
+
+/** @param {{name: string, at: Record<string, string>, caller: Api['Caller']}} props */
+function Page({ name, at, caller }) {
+    const [user] = caller.principals;
+    work.use();
+    if (owner() !== user && hasUnsaved()) {
+        return note(
+            'warn',
+            `This tab has unsaved work of ${owner()}. `,
+            button('Discard it', () => handTabTo(user)),
+            ' ',
+            button('Log in again', () => setToken('')),
+        );
+    } else if (owner() !== user) {
+        handTabTo(user);
+    }
+    const [View, ...needed] = Object.hasOwn(VIEWS, name) ? VIEWS[name] : [];
+    const missing = needed.find((parameter) => !at[parameter]);
+    return View && !missing
+        ? h(View, { at })
+        : note(
+              'bad',
+              missing ? `This address lacks its parameter ${missing}. ` : 'There is no such page. ',
+              link('Browse the namespaces', 'browse'),
+          );
 }
 
 /** @param {{view: string, caller?: Api['Caller']}} props */
 function Header({ view, caller }) {
     const cluster = useApi('Head', 'head').data?.cluster;
 
-    const unsaved = draft.use().length;
+    const unsaved = unitsOf(draft.use()).length + Object.keys(work.use()).filter((place) => place !== address('draft')).length;
     const tabs = ['Browse', 'Compare', 'Rollouts', 'Pending', 'Cluster', 'Access', 'Draft'].map((title) => {
         const name = title.toLowerCase();
         return h(
@@ -114,9 +142,9 @@ function Header({ view, caller }) {
         );
     });
     const logOut = () => {
-        if (unsaved === 0 || confirm('Discard your draft and log out?')) {
+        if (!hasUnsaved() || confirm('Discard all that you have not saved, and log out?')) {
             warnings.set([]);
-            keepOnlyWorkOf('');
+            handTabTo('');
             setToken('');
         }
     };

@@ -22,7 +22,7 @@ export const withoutMark = (reason) => reason.replace(/\[console \w+] ?/, '');
  * @returns {Promise<Saved>}
  */
 export async function save({ path, namespace, reason, ...options }, report) {
-    const what = JSON.stringify([path, namespace, options.body]);
+    const what = JSON.stringify([path, namespace, options.query, options.body]);
     const unknown = JSON.parse(sessionStorage.getItem(UNKNOWN) ?? '{}');
     const late = unknown.what === what && (await find(namespace, unknown.mark));
     sessionStorage.removeItem(UNKNOWN);

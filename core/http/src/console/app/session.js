@@ -1,93 +1,81 @@
 // The user's token. It lives in this tab's sessionStorage, so that it outlasts a reload and nothing else.
 import { Shared } from './preact.js';
+import { isRevoked, loginAddress, provider, redeem, renew } from './provider.js';
+
+const RETRY_MILLIS = 10_000;
 
 /** Clusters behind one proxy share the origin, but not the path. @param {string} name */
 export const storageKey = (name) => `confab:${location.pathname}:${name}`;
 
+/** Changes with each login and logout, but not with a renewal. */
 export const session = new Shared({ token: sessionStorage.getItem(storageKey('token')) ?? '', notice: '' });
 
-/** @type {{issuer?: string, clientId: string, scope: string}} */
-export const provider = await (await fetch('login.json')).json();
+/** One at a time: a provider that rotates refresh tokens revokes one that is used twice. @type {Promise<void> | undefined} */
+let renewing;
 
-/** The client that renews the token. @type {Promise<import('keycloak-js').default> | undefined} */
-let client;
-
-/** The refresh token in the provider's last answer. */
-let issued = '';
-
-// Adapts keycloak-js, the only user of this class, to other providers: they allow no cookies in requests for tokens, and it cannot
-// parse a refresh token that is no JWT.
-window.XMLHttpRequest = class extends XMLHttpRequest {
-    /** @param {XMLHttpRequestBodyInit} [body] */
-    send(body) {
-        this.withCredentials = false;
-        super.send(body);
-    }
-
-    get responseText() {
-        const { refresh_token, ...rest } = JSON.parse(this.response);
-        issued = refresh_token ?? '';
-        return JSON.stringify(rest);
-    }
-};
+/** Whether the tab goes to the provider, and will be back. */
+export let isLeavingForLogin = false;
+addEventListener('pageshow', () => (isLeavingForLogin = false));
 
 /** @param {string} token empty to log out */
 export function setToken(token, notice = '') {
-    client = undefined;
-    sessionStorage.removeItem(storageKey('refresh'));
-    sessionStorage.setItem(storageKey('token'), token);
+    store({ token });
     session.set({ token, notice });
 }
 
-/** Returns the token, renewed if the provider allows that. */
+/** Returns the token. It waits for the provider only if that has expired. */
 export async function currentToken() {
-    if (sessionStorage.getItem(storageKey('refresh'))) {
-        await renew().catch(() => sessionStorage.removeItem(storageKey('refresh')));
+    /** @type {import('./provider.js').Renewal | null} */
+    const renewal = JSON.parse(sessionStorage.getItem(storageKey('renewal')) ?? 'null');
+    if (renewal && Date.now() >= renewal.dueAt) {
+        renewing ??= renewToken(renewal).finally(() => (renewing = undefined));
+        if (Date.now() >= renewal.expiresAt) {
+            await renewing;
+        }
     }
     return sessionStorage.getItem(storageKey('token'));
 }
 
-async function renew() {
-    const asked = (client ??= connect());
-    const connected = await asked;
-    const refreshToken = sessionStorage.getItem(storageKey('refresh')) ?? '';
-    connected.refreshToken = encodeURIComponent(refreshToken);
-    if ((await connected.updateToken(30)) && asked === client) {
-        sessionStorage.setItem(storageKey('token'), connected.token ?? '');
-        sessionStorage.setItem(storageKey('refresh'), issued || refreshToken);
+/** @param {import('./provider.js').Renewal} renewal */
+async function renewToken(renewal) {
+    const asked = session.value;
+    const login = await renew(renewal).catch((error) => ({
+        token: sessionStorage.getItem(storageKey('token')) ?? '',
+        renewal: isRevoked(error) ? undefined : { ...renewal, dueAt: Date.now() + RETRY_MILLIS },
+    }));
+    if (asked === session.value) {
+        store(login);
     }
+}
+
+/** @param {import('./provider.js').Login} login */
+function store({ token, renewal }) {
+    sessionStorage.setItem(storageKey('token'), token);
+    sessionStorage.setItem(storageKey('renewal'), JSON.stringify(renewal ?? null));
 }
 
 export async function logInAtProvider() {
     sessionStorage.setItem(storageKey('return'), location.hash);
     const hasLoggedOut = sessionStorage.getItem(storageKey('user')) === '';
-    await (await connect()).login({ redirectUri: location.origin + location.pathname, prompt: hasLoggedOut ? 'login' : undefined });
+    const url = await loginAddress(hasLoggedOut);
+    isLeavingForLogin = true;
+    location.assign(url);
 }
 
 /** Takes a token or the provider's answer out of the address. */
 export async function completeLogin() {
-    if (location.hash.startsWith('#token=')) {
-        setToken(location.hash.slice('#token='.length));
+    const { hash, href, search } = location;
+    if (hash.startsWith('#token=')) {
+        setToken(hash.slice('#token='.length));
         history.replaceState(null, '', location.pathname);
-    } else if (provider.issuer && new URLSearchParams(location.search).has('state')) {
-        try {
-            const connected = await connect();
-            setToken(connected.token ?? '', connected.token ? '' : 'The login took too long. Try again.');
-            sessionStorage.setItem(storageKey('refresh'), issued);
-            client = Promise.resolve(connected);
-        } catch (error) {
-            setToken('', String(error));
-        }
+    } else if (provider.issuer && /[?&](state|error)=/.test(search)) {
         history.replaceState(null, '', location.pathname + (sessionStorage.getItem(storageKey('return')) ?? ''));
-    }
-}
-
-async function connect() {
-    const made = new window.Keycloak({ oidcProvider: provider.issuer ?? '', clientId: provider.clientId });
-    await made.init({ pkceMethod: 'S256', responseMode: 'query', checkLoginIframe: false, scope: provider.scope }).catch((error) => {
-        throw new Error(
-            `The login at ${provider.issuer} failed: ${error?.error_description ?? error?.error ?? 'it must be reachable, allow this origin, and issue access tokens as JWTs'}.`,
+        await redeem(href).then(
+            (login) => {
+                store(login);
+                session.set({ token: login.token, notice: '' });
+            },
+            (error) => session.set({ ...session.value, notice: error.message }),
         );
-    });
-    return made;
+    }
 }

@@ -1,5 +1,5 @@
 // The parts that views are made of. All texts go into text nodes, so what users wrote stays text.
-import { Fragment, h, useLayoutEffect, useRef, useState } from './preact.js';
+import { Fragment, h, useErrorBoundary, useLayoutEffect, useRef, useState } from './preact.js';
 import { queryText, refresh } from './api.js';
 
 /** @typedef {{at: Record<string, string>}} ViewProps the parameters of the address */
@@ -38,6 +38,10 @@ export const field = (label, input) => h('label', { class: 'field' }, label, h('
 
 /** @param {string} label @param {import('preact').TextareaHTMLAttributes<HTMLTextAreaElement>} input */
 export const area = (label, input) => h('label', { class: 'field' }, label, h('textarea', { spellcheck: false, ...input }));
+
+/** @param {string} value @param {(value: string) => void} onChange */
+export const reasonField = (value, onChange, required = false) =>
+    field('Reason', { value, required, onInput: (event) => onChange(event.currentTarget.value) });
 
 /** @param {number} number @param {string} noun */
 export const count = (number, noun) => `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
@@ -87,7 +91,7 @@ export function table(titles, rows, ifEmpty = '') {
 
 /**
  * @template T
- * @param {import('./api.js').Answer<T>} answer
+ * @param {{data?: T, error?: Error}} answer
  * @param {(data: T) => Children} show
  */
 export function loaded({ data, error }, show) {
@@ -100,6 +104,16 @@ export function loaded({ data, error }, show) {
         );
     }
     return data ? all(show(data)) : h('p', { class: 'loading', role: 'status' }, 'Loading…');
+}
+
+/** Shows an error in the place of a part that fails, until the address changes. @param {{children?: Children}} props */
+export function ErrorBoundary({ children }) {
+    const [error, reset] = useErrorBoundary();
+    useLayoutEffect(() => {
+        addEventListener('hashchange', reset);
+        return () => removeEventListener('hashchange', reset);
+    }, []);
+    return error ? note('bad', `This cannot be shown: ${error.message}. `, button('Try again', reset)) : all(children);
 }
 
 /**
@@ -125,26 +139,44 @@ export function Form({ onSubmit, children }) {
         }
         setBusy(false);
     }
-    return h('form', { onSubmit: submit, 'aria-busy': isBusy }, children, error && note('bad', error));
+    /** An edit would come too late for this submission. @param {Event} event */
+    const holdEdits = (event) => isBusy && event.preventDefault();
+    return h('form', { onSubmit: submit, onBeforeInput: holdEdits, 'aria-busy': isBusy }, children, error && note('bad', error));
 }
 
 /** @param {string} text @param {boolean} disabled */
 export const submit = (text, disabled = false) => h('button', { class: 'primary', disabled }, text);
 
-/** @param {{title: string, action: string, onSubmit: (fields: Record<string, string>) => unknown, onClose: () => void, children?: Children}} props */
-export function Dialog({ title, action, onSubmit, onClose, children }) {
+/**
+ * It asks before it closes with something typed.
+ * @param {{title: string, action: string, isTyped: boolean, onSubmit: () => unknown, onClose: () => void, children?: Children}} props
+ */
+export function Dialog({ title, action, isTyped, onSubmit, onClose, children }) {
     const ref = useRef(/** @type {HTMLDialogElement | null} */ (null));
     useLayoutEffect(() => ref.current?.showModal(), []);
-    const close = () => ref.current?.close();
-    /** @param {Record<string, string>} fields */
-    const submitAndClose = async (fields) => {
-        await onSubmit(fields);
-        close();
-    };
+    async function submitAndClose() {
+        await onSubmit();
+        ref.current?.close('done');
+        onClose();
+    }
+    // A browser lets no page cancel a second Escape, so the dialog opens again instead.
+    function onClosed() {
+        if (ref.current?.returnValue === '') {
+            return isTyped && !confirm('Discard what you typed?') ? ref.current.showModal() : onClose();
+        }
+    }
     return h(
         'dialog',
-        { ref, onClose, 'aria-label': title },
+        { ref, onClose: onClosed, 'aria-label': title },
         h('h2', null, title),
-        h(Form, { onSubmit: submitAndClose }, children, row(submit(action), button('Close', close))),
+        h(
+            Form,
+            { onSubmit: submitAndClose },
+            children,
+            row(
+                submit(action),
+                button('Close', () => ref.current?.close()),
+            ),
+        ),
     );
 }

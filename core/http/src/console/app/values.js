@@ -1,7 +1,7 @@
 // Values, differences and dry runs as people read them.
 import { h, useState } from './preact.js';
 import { Problem } from './api.js';
-import { all, badge, button, link, muted, note, table, time } from './ui.js';
+import { all, area, badge, button, link, muted, note, table, time } from './ui.js';
 
 const ROWS_MAX = 50;
 
@@ -13,6 +13,29 @@ export const isHidden = (text) => text.includes('<hidden>');
 /** @param {string} text */
 export const isSealed = (text) => text === '<sealed>';
 
+/** @param {string} text */
+export const withDots = (text) => text.replaceAll('<hidden>', '••••••');
+
+/**
+ * A field for a value. A browser gives all its line ends as LF, so those that an edit has not touched are put back.
+ * @param {string} label @param {string} text @param {(text: string) => void} onChange @param {Parameters<typeof area>[1]} more
+ */
+export function valueArea(label, text, onChange, more) {
+    /** @param {HTMLTextAreaElement} input */
+    function typed({ value, selectionEnd }) {
+        /** @type {string[]} */
+        const ends = text.match(/\r\n?|\n/g) ?? [];
+        const lines = value.split('\n');
+        const added = lines.length - 1 - ends.length;
+        const caretLine = value.slice(0, selectionEnd).split('\n').length - 1;
+        const at = Math.max(0, caretLine - Math.max(0, added));
+        const fresh = Array(Math.max(0, added)).fill(ends[0] === '\r\n' ? '\r\n' : '\n');
+        const kept = [...ends.slice(0, at), ...fresh, ...ends.slice(at + Math.max(0, -added)), ''];
+        return lines.map((line, i) => line + kept[i]).join('');
+    }
+    return area(label, { ...more, value: text.replace(/\r\n?/g, '\n'), onInput: (event) => onChange(typed(event.currentTarget)) });
+}
+
 /** @param {string} key @param {string | undefined} text @param {Reveal} reveal */
 export function value(key, text, reveal) {
     if (!text) {
@@ -20,11 +43,7 @@ export function value(key, text, reveal) {
     } else if (isSealed(text)) {
         return badge('info', 'sealed');
     }
-    const code = h(
-        'code',
-        { class: 'value', tabIndex: text.length > 200 || text.includes('\n') ? 0 : undefined },
-        text.replaceAll('<hidden>', '••••••'),
-    );
+    const code = h('code', { class: 'value', tabIndex: text.length > 200 || text.includes('\n') ? 0 : undefined }, withDots(text));
     return all(code, isHidden(text) && button('Show', () => reveal(key), { class: 'small', 'aria-label': `Show ${key}` }));
 }
 
@@ -61,6 +80,7 @@ export function verdict(tried) {
     const refusal = tried.denial ?? tried.refusal;
     return all(
         refusal ? note('bad', Problem.of(refusal).message) : note('good', 'The schema and the limits accept this.'),
+        tried.warnings?.map((text) => note('warn', text)),
         tried.abortedRollouts.map(({ id, author }) =>
             note('warn', 'This aborts ', link(`rollout ${id}`, 'rollout', { id }), ` of ${author}.`),
         ),

@@ -1,4 +1,4 @@
-// Three voters and an application, each a process of the packaged jar, behind a proxy with a sub-path.
+// Voters and an application, each a process of the packaged jar, behind a proxy with a sub-path.
 import assert from 'node:assert/strict';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -22,6 +22,9 @@ const MAIN = 'dev.confab.cli.Main';
 /** Below the ports that the system gives to connections. */
 const FIRST_PORT = Number(process.env.CONSOLE_FIRST_PORT ?? 9610);
 
+const nodeAddress = (i) => `127.0.0.1:${FIRST_PORT + 2 * i}`;
+const apiPort = (i) => FIRST_PORT + 2 * i + 1;
+
 export class Cluster {
     home = fs.mkdtempSync(path.join(os.tmpdir(), 'confab-console-'));
     environment = { PATH: process.env.PATH, HOME: this.home, TMPDIR: this.home };
@@ -33,7 +36,7 @@ export class Cluster {
     /** What happens to the next write: it is `dropped`, or its node is `killed` before the answer gets out. */
     fault = '';
 
-    async start() {
+    async makeCertificates() {
         const certificate = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2';
         await this.run('openssl', `${certificate} -subj /CN=authority -keyout ca.key -out ca.pem`.split(' '));
         await this.run(
@@ -42,34 +45,47 @@ export class Cluster {
                 ' ',
             ),
         );
+        const read = (name) => fs.readFileSync(path.join(this.home, name));
+        return { cert: read('node.pem'), key: read('node.key') };
+    }
+
+    async start(voters = 3) {
         this.proxy = http.createServer((request, response) => this.forward(request, response)).listen(0, '127.0.0.1');
         await once(this.proxy, 'listening');
         this.url = `http://127.0.0.1:${this.proxy.address().port}/tools/confab/`;
-        const read = (name) => fs.readFileSync(path.join(this.home, name));
-        this.provider = await startProvider({ cert: read('node.pem'), key: read('node.key') }, `${this.url}console/`);
-        const seeds = [0, 1, 2].map((i) => `127.0.0.1:${FIRST_PORT + i}`);
-        const confab = {
-            seeds,
-            'election-timeout': '2s',
-            'write-deadline': '60s',
-            tls: { certificate: 'node.pem', key: 'node.key', authority: 'ca.pem', voters: 'localhost' },
-            tokens: { issuer: this.provider.issuer, audience: 'confab', authority: 'ca.pem', 'name-claim': 'email' },
-            'http-api': { console: true, login: { issuer: this.provider.issuer, 'client-id': 'console' } },
-        };
-        fs.writeFileSync(path.join(this.home, 'confab.json'), JSON.stringify({ confab }));
-        const options = (i) =>
-            `--node=config-${i} --listen=${seeds[i]} --data-directory=${i} --http-api=127.0.0.1:${FIRST_PORT + 3 + i} --label=region=eu --label=zone=eu-${i}`;
-        await Promise.all([0, 1, 2].map((i) => this.launch([MAIN, 'node', '--config=confab.json', ...options(i).split(' ')])));
+        this.provider = await startProvider(await this.makeCertificates(), `${this.url}console/`);
+        const { issuer } = this.provider;
+        const tokens = { issuer, audience: 'confab', authority: 'ca.pem', 'name-claim': 'email' };
+        await Promise.all(Array.from({ length: voters }, (_, i) => this.startNode(i, voters, tokens, { issuer, 'client-id': 'console' })));
         await Promise.all([
-            this.launch([path.resolve('test/Orders.java'), seeds[0]]),
+            voters > 1 && this.launch([path.resolve('test/Orders.java'), nodeAddress(0)]),
             this.confab('access grant user:root --everything ADMIN'),
         ]);
         await this.confab('access enforce --yes');
     }
 
+    /** Starts one of the voters, or after them a follower, and returns the address of its console. */
+    async startNode(i, voters, tokens, login) {
+        const confab = {
+            node: `config-${i}`,
+            listen: nodeAddress(i),
+            'data-directory': i < voters ? `${i}` : undefined,
+            seeds: Array.from({ length: voters }, (_, voter) => nodeAddress(voter)),
+            'election-timeout': '2s',
+            'write-deadline': '60s',
+            tls: { certificate: 'node.pem', key: 'node.key', authority: 'ca.pem', voters: 'localhost' },
+            tokens,
+            'http-api': { listen: `127.0.0.1:${apiPort(i)}`, console: true, login },
+        };
+        fs.writeFileSync(path.join(this.home, `${i}.json`), JSON.stringify({ confab }));
+        fs.writeFileSync(path.join(this.home, 'confab.json'), JSON.stringify({ confab: { seeds: confab.seeds, tls: confab.tls } }));
+        await this.launch([MAIN, 'node', `--config=${i}.json`, '--label=region=eu', `--label=zone=eu-${i}`]);
+        return `http://127.0.0.1:${apiPort(i)}/console/`;
+    }
+
     /** Starts another cluster, of one node, and returns the link that it prints. */
     async startTrial() {
-        return (await this.launch([MAIN, 'node', '--console', '--listen=127.0.0.1:0', `--http-api=127.0.0.1:${FIRST_PORT + 6}`])).match(
+        return (await this.launch([MAIN, 'node', '--console', '--listen=127.0.0.1:0', `--http-api=127.0.0.1:${apiPort(3)}`])).match(
             /http:\S+/,
         )[0];
     }
@@ -82,7 +98,7 @@ export class Cluster {
     async api(line, body) {
         const [method, target] = line.split(' ');
         const headers = { Authorization: `Bearer ${await this.provider.token('root')}` };
-        const response = await fetch(`http://127.0.0.1:${FIRST_PORT + 3 + this.backend}/v1/${target}`, {
+        const response = await fetch(`http://127.0.0.1:${apiPort(this.backend)}/v1/${target}`, {
             method,
             headers,
             body: typeof body === 'object' ? JSON.stringify(body) : body,
@@ -124,7 +140,7 @@ export class Cluster {
         }
         const target = {
             host: '127.0.0.1',
-            port: FIRST_PORT + 3 + this.backend,
+            port: apiPort(this.backend),
             path: request.url.slice('/tools/confab'.length),
             method: request.method,
             headers: request.headers,

@@ -241,9 +241,11 @@ describe('the console', { timeout: 900_000 }, () => {
         await alice.fill('Value', 'postgres://app:••••••@other/orders');
         await alice.click('Add to the draft');
         await alice.sees('has a mask in it');
-        await alice.click('Close');
+        await alice.answer(/Discard/, true, () => alice.click('Close'));
         await alice.edit('timeout', '1s');
         await alice.page.evaluate(async (token) => (await import('./session.js')).setToken(token), await cluster.provider.token('rita'));
+        await alice.sees('unsaved work of user:alice');
+        await alice.click('Discard it');
         await alice.sees('Your draft is empty');
     });
 
@@ -292,6 +294,7 @@ describe('the console', { timeout: 900_000 }, () => {
         const first = await token();
         await alice.page.reload();
         await alice.sees('Add a key');
+        await alice.page.clock.setSystemTime(Date.now() + 2 * 3_600_000);
         assert.notEqual(await token(), first, 'it is renewed');
         assert.match(alice.received, /code_challenge_method=S256/);
         assert.doesNotMatch(alice.received, /[?&]\w+=eyJ/);

@@ -69,6 +69,15 @@ export class Person {
             .fill(text);
     }
 
+    /** Does something that must bring up that question. */
+    async answer(question, isAccepted, action) {
+        const answered = this.page.waitForEvent('dialog').then(async (dialog) => {
+            await (isAccepted ? dialog.accept() : dialog.dismiss());
+            assert.match(dialog.message() || dialog.type(), question);
+        });
+        await Promise.all([answered, action()]);
+    }
+
     async edit(key, value) {
         await this.click(`Edit ${key}`);
         await this.fill('Value', value);

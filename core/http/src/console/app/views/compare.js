@@ -1,7 +1,8 @@
 // What differs between two environments, and copying from one into the draft.
 import { h, useState } from '../preact.js';
 import { useApi, useMissingGrant, wholeValue } from '../api.js';
-import { addToDraft, draft } from '../draft.js';
+import { addToDraft, draft, unitsOf } from '../draft.js';
+import { listOf, readList, wholeList } from '../lists.js';
 import { Form, all, count, field, go, link, loaded, muted, note, pages, row, submit } from '../ui.js';
 import { Changes, isHidden, isSealed } from '../values.js';
 
@@ -24,7 +25,13 @@ export function Compare({ at }) {
             ? loaded(found, (page) => [
                   page.differences.length === 0 && note('good', 'Both have the same values.'),
                   page.differences.map((difference) =>
-                      h(Pair, { key: difference.namespace, difference, base: page.position, reveal: found.reveal }),
+                      h(Pair, {
+                          key: difference.namespace,
+                          difference,
+                          lists: page.lists?.[difference.namespace],
+                          base: page.position,
+                          reveal: found.reveal,
+                      }),
                   ),
                   pages('compare', at, 'start', page.next),
               ])
@@ -32,37 +39,35 @@ export function Compare({ at }) {
     );
 }
 
-/** @param {{difference: Api['Difference'], base: string, reveal: import('../values.js').Reveal}} props */
-function Pair({ difference: { namespace, to: source, sealed, changes: list }, base, reveal }) {
+/** @param {{difference: Api['Difference'], lists?: string[], base: string, reveal: import('../values.js').Reveal}} props */
+function Pair({ difference: { namespace, to: source, sealed, changes: list }, lists, base, reveal }) {
     const missing = useMissingGrant([namespace]);
     const [chosen, choose] = useState(/** @type {string[]} */ ([]));
-    const drafted = draft.use().filter((change) => change.namespace === namespace).length;
+    const drafted = unitsOf(draft.use().filter((change) => change.namespace === namespace)).length;
     const obstacle = missing ?? (sealed && 'Sealed values always differ, and cannot be copied');
 
     /** A masked value is fetched whole, so that no mask is copied. */
     async function copy() {
-        const copies = list
-            .filter(({ key }) => chosen.includes(key))
-            .map(async ({ key, after }) => ({
-                namespace,
-                key,
-                base,
-                value: after && isHidden(after) ? await wholeValue(source, key) : (after ?? null),
-            }));
-        addToDraft(await Promise.all(copies));
+        const keys = list
+            .filter(({ key }) => chosen.includes(key) && !listOf(lists, key))
+            .map(async ({ key, after }) =>
+                after && isHidden(after) ? { key, value: await wholeValue(source, key), mask: after } : { key, value: after ?? null },
+            );
+        const wholes = chosen.filter((name) => lists?.includes(name)).map(async (name) => wholeList(name, await readList(source, name)));
+        addToDraft({ namespace, base }, (await Promise.all([...keys, ...wholes])).flat());
         choose([]);
     }
 
-    /** @param {Api['Change']} change */
-    const name = ({ key, after = '' }) =>
+    /** The items of a list are chosen together. @param {Api['Change']} change */
+    const name = ({ key, after = '' }, unit = listOf(lists, key) ?? key) =>
         h(
             'label',
             null,
             h('input', {
                 type: 'checkbox',
                 disabled: Boolean(obstacle) || isSealed(after),
-                checked: chosen.includes(key),
-                onChange: () => choose(chosen.includes(key) ? chosen.filter((other) => other !== key) : [...chosen, key]),
+                checked: chosen.includes(unit),
+                onChange: () => choose(chosen.includes(unit) ? chosen.filter((other) => other !== unit) : [...chosen, unit]),
             }),
             h('code', null, key),
         );

@@ -1,9 +1,9 @@
-// The past of a namespace or key, and the way back to it.
-import { h, useRef, useState } from '../preact.js';
-import { Problem, useApi } from '../api.js';
-import { save, withoutMark } from '../save.js';
-import { Form, all, badge, field, go, link, loaded, muted, note, pages, row, submit, time } from '../ui.js';
-import { Changes, differences, verdict } from '../values.js';
+// The past of a namespace or key.
+import { h } from '../preact.js';
+import { useApi } from '../api.js';
+import { withoutMark } from '../save.js';
+import { Form, all, badge, field, go, link, loaded, muted, pages, row, submit, time } from '../ui.js';
+import { Changes } from '../values.js';
 import { pathTitle } from './tree.js';
 
 /** @param {import('../ui.js').ViewProps} props */
@@ -25,6 +25,7 @@ export function History({ at }) {
             h(Changes, { changes: commit.changes, reveal: page.reveal }),
             row(
                 link('Roll back to before this', 'rollback', { ns, key, to: revision - 1 }),
+                commit.changes.length > 0 && link('Undo this commit', 'undo', { ns, revision }),
                 link('Compare with now', 'difference', { ns, from: revision }),
                 link('Who has it', 'arrival', { ns, revision }),
             ),
@@ -49,34 +50,6 @@ export function Difference({ at }) {
             h(Changes, { changes: data.changes, reveal: found.reveal, titles: [`At ${at.from}`, at.to ? `At ${at.to}` : 'Now'] }),
             row(link(`Roll back to ${at.from}`, 'rollback', { ns: at.ns, to: at.from })),
         ]),
-    );
-}
-
-/** @param {import('../ui.js').ViewProps} props */
-export function Rollback({ at: { ns, key, to } }) {
-    const body = { to, keys: key ? [key] : undefined };
-    const tried = useApi('Tried', 'rollbacks/-', { query: { namespaceName: ns, dryRun: true }, body });
-    const [progress, report] = useState('');
-    // The preview follows changes, but one that comes while the user types must not be undone unseen.
-    const seen = useRef(tried.data?.position);
-    seen.current ??= tried.data?.position;
-    /** @param {Record<string, string>} fields */
-    async function onSubmit({ reason }) {
-        const { revision } = await save(
-            { path: 'rollbacks/-', query: { namespaceName: ns }, body, ifMatch: seen.current, namespace: ns, reason },
-            report,
-        ).catch((error) => {
-            seen.current = undefined;
-            throw Problem.is(error, 'conflict', 'precondition-failed')
-                ? new Error(`${ns} was changed meanwhile. Check the preview, and roll back again.`)
-                : error;
-        });
-        go('arrival', { ns, revision });
-    }
-    return all(
-        h('h1', null, `Roll ${key ?? ns} back to ${to?.replace(/^\d+$/, 'revision $&')}`),
-        progress ? note('warn', progress) : loaded(tried, (data) => [differences(data.differences, tried.reveal), verdict(data)]),
-        h(Form, { onSubmit }, field('Reason', { name: 'reason' }), submit('Roll back', !tried.data?.accepted)),
     );
 }
 

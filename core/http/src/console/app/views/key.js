@@ -1,41 +1,49 @@
 // Edits one value into the draft. A masked or cut text never gets into the field, so it cannot be saved.
 import { h, useState } from '../preact.js';
 import { wholeValue } from '../api.js';
-import { addToDraft, draft } from '../draft.js';
-import { Dialog, area, button, field, muted, note } from '../ui.js';
-import { isHidden, isSealed } from '../values.js';
+import { addToDraft } from '../draft.js';
+import { Dialog, button, field, muted, note } from '../ui.js';
+import { isHidden, isSealed, valueArea } from '../values.js';
 
-/** @param {{namespace: string, entry?: Api['Entry'], base: string, onClose: () => void}} props */
-export function KeyEditor({ namespace, entry, base, onClose }) {
+/**
+ * @typedef {{namespace: string, base: string, seen: import('../draft.js').Change[]}} Origin
+ * @typedef {Origin & {entry?: Api['Entry'], key: string, text?: string}} KeyEdit
+ */
+
+/** @param {{edit: KeyEdit, isTyped: boolean, onChange: (edit: KeyEdit) => void, onClose: () => void}} props */
+export function KeyEditor({ edit, isTyped, onChange, onClose }) {
+    const { entry, key } = edit;
     const isPartial = Boolean(entry && (entry.cut || isHidden(entry.value) || isSealed(entry.value)));
-    const drafted = draft.value.find((change) => change.namespace === namespace && change.key === entry?.key)?.value;
-    const [text, setText] = useState(isPartial ? '' : (drafted ?? entry?.value ?? ''));
+    const drafted = edit.seen[0]?.value ?? undefined;
+    const [whole, setWhole] = useState(isPartial || edit.seen[0]?.mask ? undefined : (drafted ?? entry?.value ?? ''));
     const [error, setError] = useState('');
-    const load = () => entry && wholeValue(entry.layer, entry.key).then(setText, (failure) => setError(failure.message));
-    // A browser gives every line break of a field as LF.
-    const input = area('Value', {
-        rows: 4,
-        value: text,
-        required: isPartial,
-
-        onInput: ({ currentTarget }) => setText(text.includes('\r\n') ? currentTarget.value.replaceAll('\n', '\r\n') : currentTarget.value),
-    });
+    const text = edit.text ?? whole ?? '';
+    const load = async () => {
+        if (isTyped) {
+            onChange({ ...edit, text: undefined });
+        }
+        setWhole(drafted ?? (await wholeValue(entry?.layer ?? '', key)));
+    };
     return h(
         Dialog,
         {
             title: entry?.key ?? 'Add a key',
             action: 'Add to the draft',
+            isTyped,
             onClose,
-            onSubmit: ({ key }) => addToDraft([{ namespace, key: entry?.key ?? key.trim(), value: text, base }]),
+            onSubmit: () => addToDraft(edit, [{ key: entry?.key ?? key.trim(), value: text }]),
         },
-        !entry && field('Key', { name: 'key', required: true }),
-        input,
+        !entry && field('Key', { required: true, value: key, onInput: (event) => onChange({ ...edit, key: event.currentTarget.value }) }),
+        valueArea('Value', text, (typed) => onChange({ ...edit, text: typed }), { rows: 4, required: whole === undefined }),
         muted(entry?.rule),
         entry &&
-            isPartial &&
-            (isSealed(entry.value)
+            whole === undefined &&
+            !text &&
+            (isSealed(entry.value) && drafted === undefined
                 ? muted('The present value is sealed. It can be replaced, but not shown.')
-                : button('Begin with the present value', load)),
+                : button(`Begin with the ${drafted === undefined ? 'present' : 'draft’s'} value`, () =>
+                      load().catch((failure) => setError(failure.message)),
+                  )),
         error && note('bad', error),
     );
 }

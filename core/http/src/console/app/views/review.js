@@ -1,19 +1,33 @@
 // Shows what the draft would do, and saves it.
 import { h, useState } from '../preact.js';
 import { Problem, send, useApi } from '../api.js';
-import { draft, draftOf, setDraft } from '../draft.js';
+import { draft, draftOf, setDraft, unitsOf, valuesOf } from '../draft.js';
 import { save } from '../save.js';
-import { Form, all, button, field, go, link, loaded, note, row, submit } from '../ui.js';
+import { Form, address, all, button, field, go, link, loaded, note, reasonField, row, submit } from '../ui.js';
 import { differences, value, verdict } from '../values.js';
+import { discardWork, useWork, work } from '../work.js';
 
 const MODES = { now: 'Now', temporary: 'For a time', scheduled: 'At a time', rollout: 'As a rollout' };
 
-/** @typedef {{mode: string, duration: string, at: string, steps: string, observe: string, audience: string}} Timing */
+const BLANK_FORM = { mode: 'now', duration: '30m', at: '', steps: '1, 50%', observe: '5m', audience: 'nodes', reason: '' };
+
+/** @typedef {typeof BLANK_FORM} Timing */
 
 export function Review() {
     const list = draft.use();
     return all(
         h('h1', null, 'Draft'),
+        Object.entries(work.use())
+            .filter(([href]) => href !== address('draft') || list.length === 0)
+            .map(([href, { title }]) =>
+                note(
+                    'info',
+                    'Unfinished, and not in the draft: ',
+                    h('a', { href }, title),
+                    ' ',
+                    button('Discard', () => confirm(`Discard ${title}?`) && discardWork(href), { class: 'small' }),
+                ),
+            ),
         list.length > 0
             ? h(Unsaved, { list })
             : h('p', { class: 'empty' }, 'Your draft is empty. Edit a value under Browse, and it appears here.'),
@@ -22,7 +36,9 @@ export function Review() {
 
 /** @param {{list: import('../draft.js').Change[]}} props */
 function Unsaved({ list }) {
-    const [timing, setTiming] = useState({ mode: 'now', duration: '30m', at: '', steps: '1, 50%', observe: '5m', audience: 'nodes' });
+    const [timing, setTiming] = useWork(address('draft'), 'the reason and time of the next save', BLANK_FORM);
+    const { reason } = timing;
+    const units = unitsOf(list);
     const [progress, report] = useState('');
     const isRollout = timing.mode === 'rollout';
     const query = { dryRun: true };
@@ -30,12 +46,11 @@ function Unsaved({ list }) {
     const plan = useApi('RolloutStarted', isRollout ? 'rollouts' : '', { query, body: rollout(list, timing) });
     const refusal = tried.data?.refusal;
     const isOutdated = Problem.is(refusal ? Problem.of(refusal) : tried.error, 'conflict', 'other-epoch');
-    const removesForGood = timing.mode === 'temporary' && list.some((change) => change.value === null);
+    const removesForGood = timing.mode === 'temporary' && units.some((unit) => unit.every((change) => change.value === null));
     const moved = list.filter((change) => change.moves);
     const movesLater = timing.mode !== 'now' && moved.length > 0;
 
-    /** @param {Record<string, string>} fields */
-    async function onSubmit({ reason }) {
+    async function onSubmit() {
         if (timing.mode === 'scheduled' && new Date(timing.at) <= new Date()) {
             throw new Error('That time has passed. Choose a later one, or save now.');
         }
@@ -50,6 +65,7 @@ function Unsaved({ list }) {
             : { path: 'transactions', body: transaction(list, timing) };
         const saved = await save({ ...write, namespace: list[0].namespace, reason }, report);
         setDraft(draft.value.filter((change) => !list.includes(change)));
+        setTiming();
         if (timing.mode === 'scheduled') {
             go('pending');
         } else if (saved.rollout) {
@@ -60,8 +76,15 @@ function Unsaved({ list }) {
         }
     }
 
-    const drops = list.map((change) =>
-        button(`${change.key || 'the order'} ×`, () => setDraft(list.filter((other) => other !== change)), {
+    function discard() {
+        if (confirm('Discard the whole draft?')) {
+            setDraft([]);
+            setTiming();
+        }
+    }
+
+    const drops = units.map(([change, ...items]) =>
+        button(`${change.key || 'the order'} ×`, () => setDraft(list.filter((other) => other !== change && !items.includes(other))), {
             class: 'small',
             title: change.namespace,
             'aria-label': `Take ${change.key || 'the order'} of ${change.namespace} out of the draft`,
@@ -100,11 +123,8 @@ function Unsaved({ list }) {
                 ),
             removesForGood && note('bad', 'A removal cannot be temporary. Take it out of the draft, or save now.'),
             movesLater && note('bad', 'A change of order is for everybody and for good. Take it out of the draft, or save now.'),
-            field('Reason', { name: 'reason', required: true }),
-            row(
-                submit('Save', !tried.data?.accepted || removesForGood || movesLater),
-                button('Discard the draft', () => confirm('Discard the whole draft?') && setDraft([])),
-            ),
+            reasonField(reason, (typed) => setTiming({ ...timing, reason: typed }), true),
+            row(submit('Save', !tried.data?.accepted || removesForGood || movesLater), button('Discard the draft', discard)),
         ),
     );
 }
@@ -178,7 +198,7 @@ function transaction(list, timing) {
 /** @param {import('../draft.js').Change[]} list @param {Timing} timing @returns {Api['RolloutStart']} */
 function rollout(list, { steps, observe, audience }) {
     const namespaces = Object.fromEntries(
-        [...new Set(list.map((change) => change.namespace))].map((name) => [name, { values: draftOf(name) }]),
+        [...new Set(list.map((change) => change.namespace))].map((name) => [name, { values: valuesOf(draftOf(name)) }]),
     );
     return { namespaces, steps: steps.split(',').map((step) => step.trim()), observe, requests: audience === 'requests' };
 }

@@ -2,9 +2,29 @@
 import { h, useState } from '../preact.js';
 import { Problem, isOpen, refresh, send, useApi, useMissingGrant } from '../api.js';
 import { addToDraft } from '../draft.js';
+import { isInList } from '../lists.js';
 import { withoutMark } from '../save.js';
-import { Dialog, Form, all, badge, button, count, field, go, link, loaded, muted, note, pages, row, table, time } from '../ui.js';
-import { differences, isHidden, isSealed, value } from '../values.js';
+import {
+    Dialog,
+    Form,
+    address,
+    all,
+    badge,
+    button,
+    count,
+    go,
+    link,
+    loaded,
+    muted,
+    note,
+    pages,
+    reasonField,
+    row,
+    table,
+    time,
+} from '../ui.js';
+import { differences, isSealed, value } from '../values.js';
+import { useWork } from '../work.js';
 
 const TONES = /** @type {const} */ ({ running: 'info', paused: 'warn', promoted: 'good', aborted: 'bad' });
 const PENDING_MAX = 50;
@@ -39,6 +59,7 @@ export function Rollout({ at: { id } }) {
     const action = (title, effect) =>
         h(Action, {
             key: title === 'Advance' ? found.data?.step : title,
+            id,
             title,
             effect,
             missing,
@@ -159,26 +180,40 @@ function Cancel({ pending }) {
     );
 }
 
-/** Drafts the value that would return. @param {Api['Expiry']} expiry @param {string} [missing] */
-function endNow({ namespace, key, restores }, missing) {
+/** Drafts the value that would return, and for an item those of its list that end with it. @param {Api['Expiry']} expiry @param {string} [missing] */
+function endNow({ namespace, key, due, restores }, missing) {
     const onSubmit = async () => {
         if (restores && isSealed(restores)) {
             return go('history', { ns: namespace, key });
         }
-        if (restores && isHidden(restores)) {
-            throw new Error('Show the earlier value first.');
-        }
-        addToDraft([{ namespace, key, value: restores ?? null, base: (await send('Head', 'head')).position }]);
+        const { position } = await send('Head', 'head');
+        const { pending } = await send('PendingList', 'pending', { query: { masked: false } });
+        const list = key.replace(/\[\d+].*/, '');
+        const ending = pending.flatMap((each) =>
+            'key' in each && each.namespace === namespace && each.due === due && isInList(list, each.key) ? [each] : [],
+        );
+        addToDraft(
+            { namespace, base: position },
+            ending.map((each) => ({ key: each.key, value: each.restores ?? null, mask: '<hidden>' })),
+        );
         go('draft');
     };
     return h(Form, { onSubmit }, h('button', { disabled: Boolean(missing) }, 'End now'));
 }
 
-/** A button for a write that is confirmed with a reason. @param {{title: string, effect: string, missing?: string, path: string, method: string, query?: Query}} props */
-function Action({ title, effect, missing, path, method, query }) {
+/** A button for a write that is confirmed with a reason. @param {{id?: string, title: string, effect: string, missing?: string, path: string, method: string, query?: Query}} props */
+function Action({ id, title, effect, missing, path, method, query }) {
     const [isAsked, ask] = useState(false);
-    /** @param {Record<string, string>} fields */
-    async function onSubmit({ because }) {
+    const [because, setReason] = useWork(
+        address(id ? 'rollout' : 'pending', { id, reason: query?.pendingName ?? title }),
+        `the reason to ${title.toLowerCase()}`,
+        '',
+    );
+    const onClose = () => {
+        setReason();
+        ask(false);
+    };
+    async function onSubmit() {
         try {
             refresh((await send('Written', path, { method, query: { ...query, because } })).position);
         } catch (error) {
@@ -192,9 +227,9 @@ function Action({ title, effect, missing, path, method, query }) {
         isAsked &&
             h(
                 Dialog,
-                { title, action: 'Confirm', onSubmit, onClose: () => ask(false) },
+                { title, action: 'Confirm', onSubmit, onClose, isTyped: Boolean(because) },
                 h('p', null, effect),
-                field('Reason', { name: 'because' }),
+                reasonField(because, setReason),
             ),
     );
 }

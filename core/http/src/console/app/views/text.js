@@ -1,60 +1,49 @@
-// Edits a namespace as text. The node finds what was changed, and only that goes into the draft.
+// Edits a namespace as text. The node finds what was changed, and only that goes into the draft, each list whole.
 import { h, useEffect, useState } from '../preact.js';
-import { changes, send, useMissingGrant } from '../api.js';
-import { addToDraft, draftOf, orderOf } from '../draft.js';
-import { storageKey } from '../session.js';
-import { Form, all, area, button, go, loaded, muted, note, row, submit } from '../ui.js';
+import { Problem, changes, send, useMissingGrant } from '../api.js';
+import { addToDraft, draftOf, hasMask, valuesOf } from '../draft.js';
+import { listOf, wholeList } from '../lists.js';
+import { Form, address, all, area, button, go, loaded, muted, note, row, submit } from '../ui.js';
+import { useWork } from '../work.js';
 import { pathTitle } from './tree.js';
+
+/** @typedef {import('./key.js').Origin & Api['Text'] & {edited?: string}} Edit */
 
 /** @param {import('../ui.js').ViewProps} props */
 export function TextEditor({ at: { ns, format = 'yaml' } }) {
-    const stored = storageKey(`work:${format}:${ns}`);
-    /** @typedef {Api['Text'] & {edited?: string}} Edit */
-    const [state, setState] = useState(
-        /** @type {{data?: Edit, error?: Error}} */ ({ data: JSON.parse(sessionStorage.getItem(stored) ?? 'null') }),
-    );
+    const [read, setRead] = useState(/** @type {{data?: Edit, error?: Error}} */ ({}));
+    const [data, keep] = useWork(address('text', { ns, format }), `${ns} as ${format}`, read.data);
     const missing = useMissingGrant([ns]);
     useEffect(() => {
         // a text that is being edited does not follow changes
-        if (!state.data) {
-            const body = { format, changes: draftOf(ns), order: orderOf(ns)?.order };
+        if (!data) {
+            const seen = draftOf(ns);
+            const body = { format, changes: valuesOf(seen), order: seen.find((change) => change.order)?.order };
             send('Text', 'texts/-', { query: { namespaceName: ns }, body }).then(
-                (data) => setState((old) => (old.data ? old : { data })),
-                (error) => setState({ error }),
+                (text) => setRead((old) => (old.data ? old : { data: { ...text, namespace: ns, base: text.position, seen } })),
+                (error) => setRead((old) => (old.data ? old : { error })),
             );
         }
     }, [changes.use()]);
 
-    /** It is stored, since the login may expire meanwhile. @param {Edit} data */
-    function keep(data) {
-        setState({ data });
-        sessionStorage.setItem(stored, JSON.stringify(data));
-    }
-
-    /** @param {string} view */
-    function leave(view) {
-        sessionStorage.removeItem(stored);
-        go(view, { ns });
-    }
-
     /** @param {Edit} edit */
-    async function add({ text, edited = text, position }) {
-        const found = await send('TextChanges', 'text-changes', {
-            query: { masked: false },
-            body: { format, before: text, after: edited },
-        });
-        addToDraft(Object.entries(found.changes).map(([key, value]) => ({ namespace: ns, key, value, base: position })));
-        if (found.order) {
-            const moves = found.moves || orderOf(ns)?.moves;
-            addToDraft([{ namespace: ns, key: '', value: '', base: position, order: found.order, moves }]);
+    async function add(edit) {
+        addToDraft(edit, await changesOf(edit, format));
+        keep();
+        go('draft');
+    }
+
+    function discard() {
+        if (data?.edited === undefined || confirm('Discard what you typed?')) {
+            keep();
+            go('browse', { ns });
         }
-        leave('draft');
     }
 
     return all(
         pathTitle(ns, 'Edit '),
         missing && note('info', `Read only: ${missing}.`),
-        loaded({ ...state, reveal() {} }, (edit) =>
+        loaded({ ...read, data }, (edit) =>
             h(
                 Form,
                 { onSubmit: () => add(edit) },
@@ -64,11 +53,43 @@ export function TextEditor({ at: { ns, format = 'yaml' } }) {
                     onInput: (event) => keep({ ...edit, edited: event.currentTarget.value }),
                 }),
                 muted('Leave a mask such as <hidden-1> as it is to keep that secret. Comments are not stored.'),
-                row(
-                    submit('Add to the draft', Boolean(missing)),
-                    button('Discard this text', () => leave('browse')),
-                ),
+                row(submit('Add to the draft', Boolean(missing)), button('Discard this text', discard)),
             ),
         ),
     );
+}
+
+/** @param {Edit} edit @param {string} format */
+async function changesOf(edit, format) {
+    const body = { format, before: edit.text, after: edit.edited ?? edit.text };
+    const { lists = [], order, moves, ...found } = await send('TextChanges', 'text-changes', { query: { masked: false }, body });
+    const names = lists.map(({ name }) => name);
+    const wholes = lists.map(async ({ name, values }) =>
+        wholeList(
+            name,
+            await Promise.all(Object.entries(values).map(([key, value]) => (hasMask(value) ? unmasked(edit, key, value) : { key, value }))),
+        ),
+    );
+    return [
+        ...Object.entries(found.changes).flatMap(([key, value]) => (listOf(names, key) ? [] : [{ key, value }])),
+        ...(await Promise.all(wholes)).flat(),
+        ...(order ? [{ key: '', value: '', order, moves: moves || edit.seen.some((change) => change.moves) }] : []),
+    ];
+}
+
+/** Returns the value that a mask stood for when the text was read. @param {Edit} edit @param {string} key @param {string} shown */
+async function unmasked({ namespace, seen, revision }, key, shown) {
+    const mask = shown.replace(/<(hidden|sealed)-\d+>/g, '<$1>');
+    const drafted = seen.find((change) => change.key === key);
+    if (drafted) {
+        return { key, value: drafted.value ?? '', mask };
+    }
+    const query = { namespaceName: namespace, keyName: key, masked: false };
+    const stored = await send('Key', 'keys/-/-', { query }).catch((error) =>
+        Problem.is(error, 'not-found') ? null : Promise.reject(error),
+    );
+    if (!stored || stored.revision > revision) {
+        throw new Error(`${key} was changed after you began, and its list is saved whole. Write its value in the place of the mask.`);
+    }
+    return { key, value: stored.value, mask };
 }

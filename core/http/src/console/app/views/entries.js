@@ -1,0 +1,149 @@
+// The keys and lists that the applications of a namespace see.
+import { h, useState } from '../preact.js';
+import { Problem, useApi, useMissingGrant } from '../api.js';
+import { addToDraft, draft, replacedBy, unitsOf } from '../draft.js';
+import { isInList, itemsOf, listOf, wholeList } from '../lists.js';
+import { Form, address, all, authorship, badge, button, count, go, link, loaded, muted, note, pages, row, table } from '../ui.js';
+import { value } from '../values.js';
+import { useWork } from '../work.js';
+import { KeyEditor } from './key.js';
+import { ListEditor, beginListEdit } from './list.js';
+
+/** @param {{at: Record<string, string>, hasChildren: boolean}} props */
+export function Entries({ at, hasChildren }) {
+    const { ns } = at;
+    const query = { namespaceName: ns, filter: at.filter, after: at.after };
+    const page = useApi('Entries', 'entries/-', { query });
+    const usage = useApi('Usage', page.data ? 'usage/-' : '', {
+        query,
+        everyMillis: 30_000,
+        dependsOn: page.data?.entries.map(({ key, layer }) => [key, layer]),
+    }).data;
+    const rollouts = useApi('Rollouts', 'rollouts', { query: { open: true } }).data?.rollouts ?? [];
+    const missing = useMissingGrant([ns]);
+    const drafted = draft.use().filter((change) => change.namespace === ns);
+    const isDrafted = replacedBy(drafted);
+    const [editor, edit] = useEditor(ns);
+    const base = page.data?.position ?? '';
+    const origin = { namespace: ns, base, seen: [] };
+    const needsWrite = { disabled: Boolean(missing) || !base, title: missing };
+
+    /** @param {Api['Entry']} entry */
+    const shown = (entry) =>
+        all(value(entry.key, entry.value, page.reveal), entry.cut && muted('and more'), entry.temporary && badge('warn', 'temporary'));
+
+    /** @param {Row} row */
+    function cells({ list, entries }) {
+        const entry = entries.reduce((a, b) => (b.changed.revision > a.changed.revision ? b : a));
+        const { key, layer } = entry;
+        const readers = usage?.keys.find((each) => each.key === key && each.layer === layer)?.applications.join(', ');
+        const seen = drafted.filter((each) => (list ? isInList(list, each.key) : each.key === key));
+        const begin = async () => edit(list ? await beginListEdit({ ...origin, seen }, list, layer) : { ...origin, seen, entry, key });
+        /** @param {string} text @param {() => unknown} onSubmit */
+        const change = (text, onSubmit) =>
+            h(Form, { onSubmit }, h('button', { ...needsWrite, class: 'small', 'aria-label': `${text} ${list ?? key}` }, text));
+        return [
+            all(list ? h('code', null, list) : link(h('code', null, key), 'history', { ns: layer, key }), muted(entry.rule)),
+            all(list ? items(list, entries) : shown(entry), entries.some(isDrafted) && badge('info', 'in the draft')),
+            all(
+                layer === ns ? 'here' : link(layer, 'browse', { ns: layer }),
+                entry.overrides.length > 0 && muted(`over ${entry.overrides.join(', ')}`),
+            ),
+            authorship(entry.changed),
+            readers ?? muted(usage && usage.silent === 0 ? 'none seen' : 'unknown'),
+            row(
+                change(layer === ns ? 'Edit' : 'Override', begin),
+                layer === ns && change('Remove', () => addToDraft(origin, list ? wholeList(list, []) : [{ key, value: null }])),
+            ),
+        ];
+    }
+
+    /** @param {string} list @param {Api['Entry'][]} entries */
+    function items(list, entries) {
+        const isPartial = at.filter || [at.after, page.data?.next].some((edge) => edge && isInList(list, edge));
+        /** @param {Api['Entry'] & {rest: string}} field */
+        const line = (field) => h('div', null, field.rest && `${field.rest.replace(/^\./, '')}: `, shown(field));
+        return [
+            h(
+                'ol',
+                null,
+                itemsOf(list, entries).map((item) => h('li', { value: item[0].index }, item.map(line))),
+            ),
+            isPartial && muted('Only the items on this page'),
+        ];
+    }
+
+    if (hasChildren && Problem.is(page.error, 'denied')) {
+        return muted(page.error?.message);
+    }
+    return all(
+        row(
+            h(
+                Form,
+                { onSubmit: ({ filter }) => go('browse', { ns, filter: filter || null }) },
+                h('input', {
+                    type: 'search',
+                    name: 'filter',
+                    defaultValue: at.filter,
+                    placeholder: 'Filter keys',
+                    'aria-label': 'Filter keys',
+                }),
+            ),
+            button('Add a key', () => edit({ ...origin, key: '' }), needsWrite),
+            button('Add a list', () => edit({ ...origin, name: '', items: [] }), needsWrite),
+            button('Edit as YAML', () => go('text', { ns, format: 'yaml' }), needsWrite),
+            button('Edit as properties', () => go('text', { ns, format: 'properties' }), needsWrite),
+            link('History', 'history', { ns }),
+        ),
+        missing && page.data && note('info', `Read only: ${missing}.`),
+        drafted.length > 0 &&
+            note('info', `${count(unitsOf(drafted).length, 'change')} here, not saved yet. `, link('Review and save', 'draft')),
+        rollouts
+            .filter((each) => each.namespaces.some((name) => name === 'global' || `${ns}/`.startsWith(`${name}/`)))
+            .map(({ id, progress, audience }) =>
+                note('warn', link(`Rollout ${id}`, 'rollout', { id }), ` is ${progress}, so some ${audience} get other values.`),
+            ),
+        loaded(page, ({ entries, lists, unreadableLayers, next }) => [
+            unreadableLayers.length > 0 &&
+                note('warn', `Applications also get the values of ${unreadableLayers.join(', ')}, which you may not read.`),
+            table(
+                ['Key', 'Value', 'Layer', 'Changed', 'Read by', 'Actions'],
+                rowsOf(entries, lists).map(cells),
+                at.filter ? 'No key has this text. Try a shorter one.' : 'There are no keys here yet. Add the first one above.',
+            ),
+            pages('browse', at, 'after', next),
+        ]),
+        editor,
+    );
+}
+
+/** @typedef {{list?: string, entries: Api['Entry'][]}} Row one key, or the keys of a list */
+
+/** @param {Api['Entry'][]} entries @param {string[]} [lists] */
+function rowsOf(entries, lists) {
+    /** @type {Map<string, Row>} */
+    const rows = new Map();
+    for (const entry of entries) {
+        const list = listOf(lists, entry.key);
+        const name = list ?? entry.key;
+        rows.set(name, { list, entries: [...(rows.get(name)?.entries ?? []), entry] });
+    }
+    return [...rows.values()];
+}
+
+/** @typedef {import('./key.js').KeyEdit | import('./list.js').ListEdit} Edit */
+
+/** Returns the open dialog, and a function that opens one. @param {string} ns @returns {[Children, (edit: Edit) => void]} */
+function useEditor(ns) {
+    const [opened, open] = useState(/** @type {Edit | null} */ (null));
+    const [edit, onChange] = useWork(address('browse', { ns }), `an edit in ${ns}`, opened);
+    const onClose = () => {
+        onChange();
+        open(null);
+    };
+    const props = { isTyped: edit !== opened, onChange, onClose };
+    return [
+        edit && ('items' in edit ? h(ListEditor, { ...props, edit }) : h(KeyEditor, { ...props, edit })),
+        (next) => open((old) => old ?? next),
+    ];
+}

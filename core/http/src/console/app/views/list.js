@@ -1,0 +1,96 @@
+// Edits a list into the draft: its items are changed, added, removed and moved.
+import { h } from '../preact.js';
+import { addToDraft, replacedBy } from '../draft.js';
+import { itemsOf, readList, wholeList } from '../lists.js';
+import { Dialog, button, field, muted, row } from '../ui.js';
+import { isSealed, valueArea, withDots } from '../values.js';
+
+/**
+ * @typedef {import('../lists.js').Value & {rest: string, isOptional?: boolean}} Field with the key under which it was read
+ * @typedef {import('./key.js').Origin & {name: string, layer?: string, items: Field[][]}} ListEdit without a layer if the list is new
+ */
+
+/** Returns the list as the draft would leave it. @param {import('./key.js').Origin} origin @param {string} name @param {string} layer */
+export async function beginListEdit(origin, name, layer) {
+    const isDrafted = replacedBy(origin.seen);
+    const stored = (await readList(layer, name)).filter((old) => !isDrafted(old));
+    const drafted = origin.seen.flatMap(({ key, value, mask }) => (value === null ? [] : [{ key, value, mask }]));
+    const items = itemsOf(name, [...stored, ...drafted]).filter(([first]) => first.index >= 0 || first.value);
+    return { ...origin, name, layer, items };
+}
+
+/** @param {{edit: ListEdit, isTyped: boolean, onChange: (edit: ListEdit) => void, onClose: () => void}} props */
+export function ListEditor({ edit, isTyped, onChange, onClose }) {
+    const { name, layer, items } = edit;
+    /** @param {number} at @param {number} removed @param {Field[][]} added */
+    const splice = (at, removed, ...added) => onChange({ ...edit, items: [...items.slice(0, at), ...added, ...items.slice(at + removed)] });
+
+    /** @param {Field} own @param {number} i */
+    function input(own, i) {
+        const label = `${name}[${i}]${own.rest}`;
+        /** @param {string} value */
+        const set = (value) =>
+            splice(
+                i,
+                1,
+                items[i].map((each) => (each === own ? { ...own, value, mask: undefined } : each)),
+            );
+        return [
+            valueArea(label, own.mask ? '' : own.value, set, {
+                rows: !own.mask && own.value.includes('\n') ? 4 : 1,
+                placeholder: withDots(own.mask ?? ''),
+            }),
+            own.mask && !isSealed(own.mask) && button('Show', () => set(own.value), { class: 'small', 'aria-label': `Show ${label}` }),
+        ];
+    }
+
+    const cards = items.map((item, i) => {
+        /** @param {string} text @param {() => void} action */
+        const control = (text, action, disabled = false) =>
+            button(text, action, { class: 'small', disabled, 'aria-label': `${text} item ${i}` });
+        return h(
+            'div',
+            { class: 'card' },
+            item.map((own) => input(own, i)),
+            row(
+                control('Move up', () => splice(i - 1, 2, item, items[i - 1]), i === 0),
+                control('Move down', () => splice(i, 2, items[i + 1], item), i === items.length - 1),
+                control('Remove', () => splice(i, 1)),
+            ),
+        );
+    });
+    const blank = (items.at(-1) ?? [{ rest: '' }]).map(({ rest }) => ({ key: '', rest, value: '', isOptional: rest !== '' }));
+    return h(
+        Dialog,
+        {
+            title: layer ? name : 'Add a list',
+            action: 'Add to the draft',
+            isTyped,
+            onClose,
+            onSubmit: () => addToDraft(edit, changesOf(edit)),
+        },
+        !layer &&
+            field('Name', { required: true, value: name, onInput: (event) => onChange({ ...edit, name: event.currentTarget.value }) }),
+        cards,
+        row(
+            button('Add an item', () => splice(items.length, 0, blank)),
+            muted('For other fields, edit as YAML.'),
+        ),
+    );
+}
+
+/** An empty list is an empty text, as in files. @param {ListEdit} edit */
+function changesOf({ namespace, name, layer, items }) {
+    const list = layer ? name : name.trim();
+    const filled = items.map((item) => item.filter(({ value, isOptional }) => value || !isOptional)).filter((item) => item.length > 0);
+    const values = filled.flatMap((item, i) =>
+        item.map(({ key: readAs, rest, value, mask }) => {
+            const key = `${list}[${i}]${rest}`;
+            if (mask && isSealed(mask) && (key !== readAs || layer !== namespace)) {
+                throw new Error(`A sealed value cannot move to ${key}. Type it again, or use confab list with the private key.`);
+            }
+            return { key, value, mask };
+        }),
+    );
+    return wholeList(list, values.length > 0 ? values : [{ key: list, value: '' }]);
+}

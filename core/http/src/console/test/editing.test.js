@@ -1,0 +1,174 @@
+// What is stored is what the person saw in the preview, and nothing that they typed disappears without a question.
+import assert from 'node:assert/strict';
+import { generateKeyPairSync } from 'node:crypto';
+import { after, afterEach, before, beforeEach, describe, test } from 'node:test';
+import { Cluster } from './cluster.js';
+import { Person, startBrowser } from './person.js';
+import { RandomEditor } from './random-editor.js';
+
+const SEEDS = Number(process.env.CONSOLE_SEEDS ?? 3);
+const cluster = new Cluster();
+let browser;
+let person;
+
+const store = (namespace, values) => cluster.api(`PATCH namespaces/${namespace}`, { values });
+const stored = async (namespace) => (await cluster.api(`GET namespaces/${namespace}`)).values;
+const field = (label) => person.page.getByRole('textbox', { name: label, exact: true });
+
+async function save() {
+    await person.open('draft');
+    await person.save();
+    await person.sees('Saved as');
+}
+
+describe('editing', { timeout: 1_800_000 }, () => {
+    before(async () => {
+        await cluster.start(1);
+        browser = await startBrowser();
+    });
+
+    beforeEach(async () => {
+        person = await Person.at(browser, `${cluster.url}#token=${await cluster.provider.token('root')}`);
+    });
+
+    afterEach(async () => {
+        await person.page.close();
+        assert.deepEqual(person.errors, []);
+    });
+
+    after(() => Promise.all([browser?.close(), cluster.stop()]));
+
+    for (let seed = 1; seed <= SEEDS; seed++) {
+        test(`keeps the rule through random steps, with the seed ${seed}`, () => new RandomEditor(person, cluster, seed).run(12));
+    }
+
+    test('changes only the line ends that the person touches', async () => {
+        await store('ends', { text: 'a\r\nb\nc\rd\ne' });
+        await person.open('browse?ns=ends');
+        await person.click('Edit text');
+        for (const key of ['Control+Home', 'x', 'ArrowDown', 'Delete', 'Control+End', 'Enter']) {
+            await field('Value').press(key);
+        }
+        await person.click('Add to the draft');
+        await save();
+        assert.deepEqual(await stored('ends'), { text: 'xa\r\nbc\rd\ne\r\n' });
+    });
+
+    test('asks before an older text replaces a change in the draft', async () => {
+        await store('twice', { k: 'old' });
+        await person.open('text?ns=twice');
+        await person.fill('Its own values', 'k: text');
+        await person.open('browse?ns=twice');
+        await person.edit('k', 'field');
+        await person.click('twice as yaml');
+        await person.answer(/another change of k/, false, () => person.click('Add to the draft'));
+        await save();
+        assert.deepEqual(await stored('twice'), { k: 'field' });
+    });
+
+    test('moves records with their secrets, overrides a list whole, and saves it for a time', async () => {
+        await store('lists', { 'db[0].host': 'a', 'db[0].password': 'hunter2', 'db[1].host': 'b', 'errors[404]': 'gone' });
+        await person.open('browse?ns=lists/app');
+        await person.control('Override errors[404]').waitFor();
+        await person.inspect('lists');
+        await person.click('Override db', 'Move down item 0', 'Add an item');
+        await field('db[2].host').fill('c');
+        assert.equal(await field('db[1].password').inputValue(), '');
+        await person.inspect('list');
+        await person.click('Add to the draft', 'Review and save');
+        await person.page.getByLabel('For a time').check();
+        await save();
+        assert.deepEqual(await stored('lists/app'), {
+            'db[0].host': 'b',
+            'db[1].host': 'a',
+            'db[1].password': 'hunter2',
+            'db[2].host': 'c',
+        });
+        await person.open('pending');
+        await person.click('End now');
+        await person.sees('db[0].hostbnone', 'db[2].hostcnone');
+    });
+
+    test('saves the list of a text whole, but never with a secret that has changed behind its mask', async () => {
+        await store('masks', { 'db[0].host': 'first', 'db[0].password': 'hunter2' });
+        const edit = async (old, host, [key, value]) => {
+            await person.open('text?ns=masks');
+            await person.fill('Its own values', (await person.page.locator('textarea').inputValue()).replace(old, host));
+            await cluster.api(`PUT keys/masks/${encodeURIComponent(key)}`, value);
+            await person.click('Add to the draft');
+        };
+        await edit('first', 'second', ['db[1].host', 'late']);
+        await person.click('Compare my draft with the new values');
+        await person.sees('db[1].hostlatenone');
+        await save();
+        assert.deepEqual(await stored('masks'), { 'db[0].host': 'second', 'db[0].password': 'hunter2' });
+        await edit('second', 'third', ['db[0].password', 'other']);
+        await person.sees('db[0].password was changed after you began');
+    });
+
+    test('copies a list whole, as a rollout', async () => {
+        await store('source', { 'hosts[0]': 'a', 'hosts[1]': 'ftp://u:hunter2@b' });
+        await store('target', { 'hosts[0]': 'x', 'hosts[1]': 'y', 'hosts[2]': 'z' });
+        await person.open('compare?from=source&to=target');
+        await person.page.getByRole('checkbox', { name: 'hosts[0]' }).check();
+        await person.click('Copy the chosen keys into the draft', 'Review 1 change');
+        await person.page.getByLabel('As a rollout').check();
+        await person.page.getByLabel('To a share of requests').check();
+        await person.fill('Steps', '50%');
+        await person.save();
+        await person.click('Promote', 'Confirm');
+        await person.sees(/^Rollout \S+promoted/);
+        assert.deepEqual(await stored('target'), await stored('source'));
+    });
+
+    test('keeps sealed items in their places', async () => {
+        const publicKey = Buffer.from(generateKeyPairSync('x25519').publicKey.export({ format: 'jwk' }).x, 'base64url').toString('base64');
+        await cluster.api('PUT sealing/vault', { publicKey });
+        await store('vault', { 'pins[0]': '1', 'pins[1]': '2' });
+        const earlier = await stored('vault');
+        await person.open('browse?ns=vault');
+        await person.click('Edit pins', 'Move up item 1', 'Add to the draft');
+        await person.sees('A sealed value cannot move');
+        await person.click('Move up item 1', 'Remove item 1', 'Add to the draft');
+        await save();
+        assert.deepEqual(await stored('vault'), { 'pins[0]': earlier['pins[0]'] });
+    });
+
+    test('names the other half of a commit, and undoes it whole', async () => {
+        for (const broker of ['old', 'new']) {
+            await cluster.api('PATCH namespaces', { namespaces: { orders: { values: { broker } }, billing: { values: { broker } } } });
+        }
+        await store('billing', { later: 'stays' });
+        await person.open('history?ns=orders');
+        await person.click('Roll back to before this');
+        await person.sees('which also changed billing');
+        await person.page.getByRole('link', { name: /Undo revision \d+ whole/ }).click();
+        await person.click('Undo');
+        await person.sees('Saved as');
+        assert.deepEqual([await stored('orders'), await stored('billing')], [{ broker: 'old' }, { broker: 'old', later: 'stays' }]);
+    });
+
+    test('goes on after any address and any answer', async () => {
+        await store('alive', { marker: 1 });
+        const views =
+            'browse search text draft arrival history difference rollback undo compare rollouts rollout pending cluster access constructor'.split(
+                ' ',
+            );
+        const visitAll = async (query) => {
+            for (const view of views) {
+                await person.open(view + query);
+                await person.page.locator('.loading').first().waitFor({ state: 'detached' });
+            }
+        };
+        await visitAll('');
+        await person.open('history');
+        await person.sees('lacks its parameter ns');
+        await person.page.route(/\/v1\/(?!caller)/, (route) => route.fulfill({ json: {} }));
+        await visitAll('?ns=alive&id=1&revision=1&to=1&from=%');
+        await person.open('history?ns=alive');
+        await person.sees('This cannot be shown');
+        await person.page.unrouteAll();
+        await person.open('browse?ns=alive');
+        await person.sees('marker');
+    });
+});
