@@ -563,6 +563,40 @@
           </executions>
         </plugin>
         <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.2.0</version>
+          <executions>
+            <execution>
+              <!-- Adds to the bill of materials what Maven does not know of: the console's libraries, and those inside other jars. -->
+              <id>bundled-libraries</id>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <configuration>
+                <skip>${settings.offline}</skip>
+                <target>
+                  <loadresource property="bundled">
+                    <concat>
+                      <union>
+                        <file file="${maven.multiModuleProjectDirectory}/core/src/sbom/bundled.jsonl"/>
+                        <file file="${project.basedir}/src/sbom/bundled.jsonl"/>
+                      </union>
+                    </concat>
+                    <filterchain>
+                      <suffixlines suffix=","/>
+                    </filterchain>
+                  </loadresource>
+                  <replaceregexp match="^  &quot;components&quot; : \[$" flags="m" replace="\0${bundled}" encoding="UTF-8">
+                    <fileset dir="${project.build.outputDirectory}" includes="META-INF/sbom/*.json"/>
+                  </replaceregexp>
+                </target>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
           <groupId>org.moditect</groupId>
           <artifactId>moditect-maven-plugin</artifactId>
           <version>1.3.0.Final</version>

@@ -215,6 +215,10 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
@@ -256,10 +260,6 @@
                 <relocation>
                   <pattern>com.google.common</pattern>
                   <shadedPattern>${engine.prefix}.com.google.common</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>com.google.thirdparty</pattern>
-                  <shadedPattern>${engine.prefix}.com.google.thirdparty</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>org.apache.commons</pattern>
@@ -305,6 +305,15 @@
                     <include>org/apache/commons/math3/stat/ranking/**</include>
                     <include>org/apache/commons/math3/util/**</include>
                   </includes>
+                </filter>
+                <filter>
+                  <!-- The Public Suffix List (MPL-2.0), and the classes that need it. Atomix uses none. -->
+                  <artifact>com.google.guava:guava</artifact>
+                  <excludes>
+                    <exclude>com/google/thirdparty/**</exclude>
+                    <exclude>com/google/common/net/HostSpecifier*</exclude>
+                    <exclude>com/google/common/net/InternetDomainName*</exclude>
+                  </excludes>
                 </filter>
                 <filter>
                   <!-- Atomix's own network and membership, see SECURITY.md. -->

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
@@ -19,27 +22,40 @@ final class BillOfMaterialsIT {
             "io/atomix/", "io.atomix/atomix-raft",
             "com/esotericsoftware/", "com.esotericsoftware/kryo",
             "com/google/common/", "com.google.guava/guava",
-            "com/google/thirdparty/", "com.google.guava/guava",
             "org/apache/commons/lang3/", "org.apache.commons/commons-lang3",
             "org/apache/commons/math3/", "org.apache.commons/commons-math3",
             "org/objenesis/", "org.objenesis/objenesis");
 
     @Test
     void shouldListEachShadedLibraryAndNoOptionalOne() throws IOException {
-        assumeFalse(
-                "offline=true".equals(System.getProperty("confab.maven")), "Maven writes no bill of materials offline");
-        try (ZipFile jar = jar()) {
-            ZipEntry entry = jar.getEntry("META-INF/sbom/confab-core.cdx.json");
-            String bill = new String(jar.getInputStream(entry).readAllBytes(), UTF_8);
-
-            assertThat(bill)
-                    .contains(LIBRARY_OF_PACKAGE.values())
-                    .doesNotContain("org.springframework", "org.bouncycastle");
-        }
+        assertThat(bill())
+                .contains(LIBRARY_OF_PACKAGE.values())
+                .doesNotContain("org.springframework", "org.bouncycastle");
         assertThat(entries())
                 .filteredOn(name -> name.startsWith(ENGINE) && name.endsWith(".class"))
                 .allMatch(name ->
                         LIBRARY_OF_PACKAGE.keySet().stream().anyMatch(known -> name.startsWith(ENGINE + known)));
+    }
+
+    @Test
+    void shouldListTheLibrariesOfTheConsoleInTheirVersions() throws IOException {
+        String manifest = Files.readString(Path.of("http/src/console/package.json"));
+        List<String> libraries = Pattern.compile("\"(preact|oidc-client-ts)\": \"(.+)\"")
+                .matcher(manifest)
+                .results()
+                .map(library -> "pkg:npm/" + library.group(1) + "@" + library.group(2))
+                .toList();
+
+        assertThat(libraries).hasSize(2);
+        assertThat(bill()).contains(libraries);
+        assertThat(entries())
+                .filteredOn(name -> name.matches("META-INF/confab-console/lib/.+"))
+                .allMatch(name -> name.matches(".*/(preact|hooks|oidc-client-ts)\\.\\w+\\.js"));
+    }
+
+    @Test
+    void shouldLeaveOutThePublicSuffixList() throws IOException {
+        assertThat(entries()).noneMatch(name -> name.contains("publicsuffix"));
     }
 
     @Test
@@ -56,6 +72,15 @@ final class BillOfMaterialsIT {
         assertThat(entries())
                 .noneMatch(name ->
                         name.matches(".*/io/atomix/(core|cluster/(discovery|messaging/impl|protocol))/.*class"));
+    }
+
+    private static String bill() throws IOException {
+        assumeFalse(
+                "offline=true".equals(System.getProperty("confab.maven")), "Maven writes no bill of materials offline");
+        try (ZipFile jar = jar()) {
+            ZipEntry entry = jar.getEntry("META-INF/sbom/confab-core.cdx.json");
+            return new String(jar.getInputStream(entry).readAllBytes(), UTF_8);
+        }
     }
 
     private static List<String> entries() throws IOException {
