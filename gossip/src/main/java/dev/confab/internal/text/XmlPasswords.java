@@ -7,16 +7,22 @@ import java.util.regex.Pattern;
 /** Masks secrets in XML for {@link Passwords}. It uses no parser, since the text may be a fragment, or cut. Takes linear time. */
 final class XmlPasswords {
 
+    private static final String NAMED = "<(?=[^<>]{1,200}?\\s(?i:name|key)=[\"']([\\w.:-]++))";
+
     /** Each has a name as its first group, ends before the value, and has the element or the quote around the value as {@code open}. */
     private static final List<Pattern> FORMS = List.of(
             // <password>
             Pattern.compile("<((?<open>[\\w.:-]++))(?:\\s[^<>]*+)?(?<!/)>"),
-            // <property name="password" value="
+            // <password value="
+            Pattern.compile("<([\\w.:-]++)\\s++(?i:value)=(?<open>[\"'])"),
+            // name="password" value=", after any other attributes
             Pattern.compile("\\s(?:name|key)=[\"']([\\w.:-]++)[\"']\\s++value=(?<open>[\"'])"),
+            // <property name="password" type="text" value=", in any order
+            Pattern.compile(NAMED + "[^<>]{1,200}?\\s(?i:value)=(?<open>[\"'])"),
             // <entry key="password">
-            Pattern.compile("<(?=[^<>]{1,200}?\\s(?:name|key)=[\"']([\\w.:-]++))(?<open>[\\w.:-]++)[^<>]*+(?<!/)>"),
-            // <name>password</name><value>
-            Pattern.compile(">([\\w.:-]++)</(?:param-)?name>\\s*+<(?<open>(?:param-)?value)>"));
+            Pattern.compile(NAMED + "(?<open>[\\w.:-]++)[^<>]*+(?<!/)>"),
+            // <name>password</name><value>, and <key>password</key><string> of a property list
+            Pattern.compile(">([\\w.:-]++)</(?:(?:param-)?name|key)>\\s*+<(?<open>(?:param-)?value|string)>"));
 
     private XmlPasswords() {}
 

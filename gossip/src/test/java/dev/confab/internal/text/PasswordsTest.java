@@ -26,6 +26,12 @@ class PasswordsTest {
             "<db><user>app</user><password>%s</password></db>",
             "<wsse:Password Type=\"text\">%s</wsse:Password>",
             "<property name=\"db.password\" value=\"%s\"/>",
+            "<property name=\"db.password\" type=\"String\" value=\"%s\"/>",
+            "<property value=\"%s\" name=\"db.password\"/>",
+            "<property key=\"db\" name=\"password\" value=\"%s\"/>",
+            "<Parameter Name=\"Password\" Value=\"%s\"/>",
+            "<password value=\"%s\"/>",
+            "<key>password</key>\n<string>%s</string>",
             "<entry key=\"secret\">%s</entry><entry key=\"port\">1</entry>",
             "<property>\n  <name>fs.secret</name>\n  <value>%s</value>\n</property>",
             "-----BEGIN PRIVATE KEY-----%s-----END PRIVATE KEY-----",
@@ -123,6 +129,7 @@ class PasswordsTest {
                 "<a/><a ",
                 "<a/><password>",
                 "</ name='a",
+                "<a/><a name='a' ",
                 "-----BEGIN PRIVATE KEY-----",
                 "redis://")) {
             assertThat(Passwords.masked("x" + part.repeat(500_000 / part.length()) + "=1"))
