@@ -89,6 +89,19 @@ describe('editing', { timeout: 1_800_000 }, () => {
         await person.sees('db[0].hostbnone', 'db[2].hostcnone');
     });
 
+    test('masks the secrets of a list again when it is edited a second time', async () => {
+        await store('again', { 'db[0].host': 'a', 'db[0].password': 'hunter2' });
+        await person.open('browse?ns=again');
+        await person.click('Edit db');
+        await field('db[0].host').fill('b');
+        await field('db[0].password').fill('rotated');
+        await person.click('Add to the draft', 'Edit db');
+        assert.deepEqual([await field('db[0].host').inputValue(), await field('db[0].password').inputValue()], ['b', '']);
+        await person.click('Add to the draft');
+        await save();
+        assert.deepEqual(await stored('again'), { 'db[0].host': 'b', 'db[0].password': 'rotated' });
+    });
+
     test('saves the list of a text whole, but never with a secret that has changed behind its mask', async () => {
         await store('masks', { 'db[0].host': 'first', 'db[0].password': 'hunter2' });
         const edit = async (old, host, [key, value]) => {
@@ -104,6 +117,14 @@ describe('editing', { timeout: 1_800_000 }, () => {
         assert.deepEqual(await stored('masks'), { 'db[0].host': 'second', 'db[0].password': 'hunter2' });
         await edit('second', 'third', ['db[0].password', 'other']);
         await person.sees('db[0].password was changed after you began');
+    });
+
+    test('refuses an item that was typed with the dots of a mask, instead of keeping the old one', async () => {
+        await store('dots', { 'urls[0]': 'ftp://u:hunter2@old' });
+        await person.open('text?ns=dots');
+        await person.fill('Its own values', 'urls: ["ftp://u:••••••@new"]');
+        await person.click('Add to the draft');
+        await person.sees('urls[0] has a mask in it');
     });
 
     test('copies a list whole, as a rollout', async () => {

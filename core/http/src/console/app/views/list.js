@@ -13,10 +13,14 @@ import { isSealed, valueArea, withDots } from '../values.js';
 /** Returns the list as the draft would leave it. @param {import('./key.js').Origin} origin @param {string} name @param {string} layer */
 export async function beginListEdit(origin, name, layer) {
     const isDrafted = replacedBy(origin.seen);
-    const stored = (await readList(layer, name)).filter((old) => !isDrafted(old));
+    const stored = itemsOf(name, await readList(layer, name)).flat();
     const drafted = origin.seen.flatMap(({ key, value, mask }) => (value === null ? [] : [{ key, value, mask }]));
-    const items = itemsOf(name, [...stored, ...drafted]).filter(([first]) => first.index >= 0 || first.value);
-    return { ...origin, name, layer, items };
+    const items = itemsOf(name, [...stored.filter((old) => !isDrafted(old)), ...drafted]);
+    // What was typed or shown has no mask in the draft, so the stored items tell which fields are secrets.
+    for (const own of items.flat().filter(({ value }) => stored.every((old) => old.mask || old.value !== value))) {
+        own.mask ??= stored.some((old) => old.mask && old.rest === own.rest) ? '<hidden>' : undefined;
+    }
+    return { ...origin, name, layer, items: items.filter(([first]) => first.index >= 0 || first.value) };
 }
 
 /** @param {{edit: ListEdit, isTyped: boolean, onChange: (edit: ListEdit) => void, onClose: () => void}} props */

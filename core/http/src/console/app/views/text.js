@@ -64,12 +64,9 @@ async function changesOf(edit, format) {
     const body = { format, before: edit.text, after: edit.edited ?? edit.text };
     const { lists = [], order, moves, ...found } = await send('TextChanges', 'text-changes', { query: { masked: false }, body });
     const names = lists.map(({ name }) => name);
-    const wholes = lists.map(async ({ name, values }) =>
-        wholeList(
-            name,
-            await Promise.all(Object.entries(values).map(([key, value]) => (hasMask(value) ? unmasked(edit, key, value) : { key, value }))),
-        ),
-    );
+    /** @param {[string, string]} item */
+    const whole = ([key, value]) => (hasMask(value) && !(key in found.changes) ? unmasked(edit, key, value) : { key, value });
+    const wholes = lists.map(async ({ name, values }) => wholeList(name, await Promise.all(Object.entries(values).map(whole))));
     return [
         ...Object.entries(found.changes).flatMap(([key, value]) => (listOf(names, key) ? [] : [{ key, value }])),
         ...(await Promise.all(wholes)).flat(),
