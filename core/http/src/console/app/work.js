@@ -11,8 +11,13 @@ let isStored = true;
 
 export const hasUnsaved = () => draft.value.length > 0 || Object.keys(work.value).length > 0;
 
-// A page cannot tell a reload from the closing of its tab.
-addEventListener('beforeunload', (event) => hasUnsaved() && (!isStored || !isLeavingForLogin) && event.preventDefault());
+/** A page cannot tell a reload from the closing of its tab. @param {Event} event */
+const askBeforeLeaving = (event) => (!isStored || !isLeavingForLogin) && event.preventDefault();
+
+/** Every navigation waits for such a listener, so there is one only while it has something to ask. */
+const guardTab = () => (hasUnsaved() ? addEventListener : removeEventListener)('beforeunload', askBeforeLeaving);
+[draft, work].forEach((unsaved) => unsaved.addEventListener('change', guardTab));
+guardTab();
 
 /**
  * Returns the input that is kept for that view, and a function that replaces it, or without an argument discards it.

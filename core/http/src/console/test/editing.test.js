@@ -111,6 +111,7 @@ describe('editing', { timeout: 1_800_000 }, () => {
             await person.click('Add to the draft');
         };
         await edit('first', 'second', ['db[1].host', 'late']);
+        await person.sees('It has secrets as they were then');
         await person.click('Compare my draft with the new values');
         await person.sees('db[1].hostlatenone');
         await save();

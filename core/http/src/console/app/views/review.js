@@ -139,6 +139,8 @@ function conflict(ns, isRestored) {
         'warn',
         isRestored ? 'The cluster was restored or continued from a backup' : `${ns} was changed`,
         ' after you began. Nothing is overwritten, and your draft is kept.',
+        draftOf(ns).some((change) => change.mask) &&
+            ' It has secrets as they were then. If one of them has changed, take it out of the draft with its list, and edit that again.',
         h(Form, { onSubmit: rebase }, row(submit('Compare my draft with the new values'), link('See what changed', 'history', { ns }))),
     );
 }
