@@ -41,6 +41,19 @@ final class LogLevelsTest {
     }
 
     @Test
+    void shouldGiveTheRootLoggerItsLevelBack() {
+        Logger root = Logger.getLogger("");
+        Level before = root.getLevel();
+
+        configured.become(Map.of("logging.level.root", "error"));
+        assertThat(root.getLevel()).isEqualTo(Level.SEVERE);
+        configured.become(Map.of("logging.level.test.live.Member", "debug"));
+
+        assertThat(root.getLevel()).isEqualTo(before).isNotEqualTo(Level.SEVERE);
+        assertThat(member.getLevel()).isEqualTo(Level.FINE);
+    }
+
+    @Test
     void shouldSetTheLevelOfAGroup() {
         configured.become(Map.of("logging.group.live", "test.live.Member", "logging.level.live", "error"));
         await().untilAsserted(() -> assertThat(member.getLevel()).isEqualTo(Level.SEVERE));

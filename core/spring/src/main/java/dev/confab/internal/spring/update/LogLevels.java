@@ -1,5 +1,6 @@
 package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.source.BindFailure;
 import dev.confab.internal.spring.source.ChangedProperties;
 import dev.confab.internal.spring.source.ConfabPropertySource;
 import dev.confab.internal.spring.source.PropertyReader;
@@ -42,6 +43,8 @@ final class LogLevels implements Updatable {
     private static final ConfigurationPropertyName GROUP = ConfigurationPropertyName.of("logging.group");
     private static final Bindable<Map<String, LogLevel>> LEVELS = Bindable.mapOf(String.class, LogLevel.class);
 
+    private static final String ROOT = LoggingSystem.ROOT_LOGGER_NAME;
+
     static final PropertyReader READER = properties -> name -> LEVEL.isAncestorOf(name) || GROUP.isAncestorOf(name);
 
     private final ConfigurableEnvironment environment;
@@ -69,7 +72,7 @@ final class LogLevels implements Updatable {
                 .bind(LEVEL, LEVELS, new IgnoreErrorsBindHandler())
                 .orElse(Map.of());
         for (String name : byLogger().keySet()) {
-            if (!name.equalsIgnoreCase(LoggingSystem.ROOT_LOGGER_NAME)) { // which must have a level
+            if (!name.equals(ROOT)) { // which must have a level
                 before.put(name, Optional.empty());
                 configuredLevel(name).ifPresent(level -> presentByLogger.put(name, level));
             }
@@ -92,7 +95,7 @@ final class LogLevels implements Updatable {
         names.addAll(next.keySet());
         for (String name : names) {
             if (next.get(name) != presentByLogger.get(name)) {
-                setLogger(name, next.get(name));
+                trySetLogger(name, next.get(name));
             }
         }
         presentByLogger = next;
@@ -123,16 +126,31 @@ final class LogLevels implements Updatable {
         new TreeMap<>(present).forEach((name, level) -> {
             LoggerGroup group = groups.get(name);
             if (group != null && group.hasMembers()) {
-                group.configureLogLevel(level, (member, same) -> levels.putIfAbsent(member, level));
+                group.configureLogLevel(level, (member, same) -> levels.putIfAbsent(loggerName(member), level));
             } else {
-                levels.put(name, level);
+                levels.put(loggerName(name), level);
             }
         });
         return levels;
     }
 
+    private static String loggerName(String name) {
+        return name.equalsIgnoreCase(ROOT) ? ROOT : name;
+    }
+
+    /** A logger that refuses its level must not keep the others from theirs. */
+    private void trySetLogger(String name, @Nullable LogLevel level) {
+        try {
+            setLogger(name, level);
+        } catch (RuntimeException e) {
+            LOG.warn("logger {} keeps its old level", name, e);
+            ConfigurationPropertyName property = LEVEL.append(ChangedProperties.nameOf(name));
+            failures.add(new Failure(changed -> changed.contains(property), BindFailure.reason(e)));
+        }
+    }
+
     private void setLogger(String name, @Nullable LogLevel level) {
-        String logger = name.equalsIgnoreCase(LoggingSystem.ROOT_LOGGER_NAME) ? null : name;
+        String logger = name.equals(ROOT) ? null : name;
         if (level == null) {
             system.setLogLevel(
                     logger, before.getOrDefault(name, Optional.empty()).orElse(null));
@@ -143,8 +161,11 @@ final class LogLevels implements Updatable {
         }
     }
 
+    /** The JDK's logging knows its root only by the empty name. */
     private Optional<LogLevel> configuredLevel(String logger) {
-        return Optional.ofNullable(system.getLoggerConfiguration(logger)).map(LoggerConfiguration::getConfiguredLevel);
+        return Optional.ofNullable(system.getLoggerConfiguration(logger))
+                .map(LoggerConfiguration::getConfiguredLevel)
+                .or(() -> logger.equals(ROOT) ? configuredLevel("") : Optional.empty());
     }
 
     @Override
