@@ -54,6 +54,20 @@ describe('editing', { timeout: 1_800_000 }, () => {
         assert.deepEqual(await stored('ends'), { text: 'xa\r\nbc\rd\ne\r\n' });
     });
 
+    test('warns of a placeholder in a password, and escapes it', async () => {
+        await store('syntax', { password: 'old' });
+        await person.open('browse?ns=syntax');
+        await person.edit('password', 'k9${Tz}4w');
+        await person.sees('which readers take for a placeholder');
+        await person.open('browse?ns=syntax');
+        await person.click('Edit password');
+        await person.fill('Value', 'k9${Tz}4w');
+        await person.page.getByLabel('It has no placeholder').check();
+        await person.click('Add to the draft');
+        await save();
+        assert.deepEqual(await stored('syntax'), { password: 'k9$${Tz}4w' });
+    });
+
     test('asks before an older text replaces a change in the draft', async () => {
         await store('twice', { k: 'old' });
         await person.open('text?ns=twice');

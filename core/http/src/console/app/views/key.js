@@ -7,7 +7,7 @@ import { isHidden, isSealed, valueArea } from '../values.js';
 
 /**
  * @typedef {{namespace: string, base: string, seen: import('../draft.js').Change[]}} Origin
- * @typedef {Origin & {entry?: Api['Entry'], key: string, text?: string}} KeyEdit
+ * @typedef {Origin & {entry?: Api['Entry'], key: string, text?: string, isEscaped?: boolean}} KeyEdit
  */
 
 /** @param {{edit: KeyEdit, isTyped: boolean, onChange: (edit: KeyEdit) => void, onClose: () => void}} props */
@@ -31,10 +31,17 @@ export function KeyEditor({ edit, isTyped, onChange, onClose }) {
             action: 'Add to the draft',
             isTyped,
             onClose,
-            onSubmit: () => addToDraft(edit, [{ key: entry?.key ?? key.trim(), value: text }]),
+            onSubmit: () => addToDraft(edit, [{ key: entry?.key ?? key.trim(), value: edit.isEscaped ? text.split('${').join('$${') : text }]),
         },
         !entry && field('Key', { required: true, value: key, onInput: (event) => onChange({ ...edit, key: event.currentTarget.value }) }),
         valueArea('Value', text, (typed) => onChange({ ...edit, text: typed }), { rows: 4, required: whole === undefined }),
+        text.includes('${') &&
+            h(
+                'label',
+                null,
+                h('input', { type: 'checkbox', checked: edit.isEscaped, onChange: () => onChange({ ...edit, isEscaped: !edit.isEscaped }) }),
+                'It has no placeholder: store each ${ as $${',
+            ),
         muted(entry?.rule),
         entry &&
             whole === undefined &&

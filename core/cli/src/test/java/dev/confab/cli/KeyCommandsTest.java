@@ -151,6 +151,16 @@ final class KeyCommandsTest {
     }
 
     @Test
+    void shouldWarnOfAPlaceholderInAPasswordAndEscapeIt() {
+        Ended plain = shop.run("put", "put/syntax", "password", "k9${Tz}4w");
+        Ended escaped = shop.run("put", "put/syntax", "password", "k9${Tz}4w", "--escape");
+
+        assertThat(plain.err()).contains("warning: the value of password in put/syntax has a ${", "--escape");
+        assertThat(escaped.err()).contains("confab.exact-values=true").doesNotContain("--escape", "Tz");
+        assertThat(shop.run("get", "put/syntax", "password").out()).isEqualTo("k9$${Tz}4w\n");
+    }
+
+    @Test
     void shouldDropTheByteOrderMarkOfAValueFile() {
         shop.pipe("\uFEFF300ms\r\n", "put", "put/windows", "timeout", "--file", "-");
 

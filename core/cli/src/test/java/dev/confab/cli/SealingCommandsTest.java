@@ -49,6 +49,15 @@ final class SealingCommandsTest {
     }
 
     @Test
+    void shouldWarnOfSpringsSyntaxWhoeverSealsTheValue() {
+        sealed("sealed-syntax");
+
+        assertThat(shop.run("put", "sealed-syntax", "pin", "k9#{12}4w").err())
+                .containsOnlyOnce("warning: the value of pin in sealed-syntax")
+                .doesNotContain("k9");
+    }
+
+    @Test
     void shouldGiveAScriptTheValueOrNothing() {
         ConfigMap map = sealed("sealed-get");
         assertThat(shop.type("s3cret\ns3cret\n", "put", "sealed-get", "url").out())

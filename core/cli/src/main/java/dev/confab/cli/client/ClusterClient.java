@@ -27,6 +27,7 @@ import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.api.plan.ClusterReader;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.text.ValueSyntax;
 import dev.confab.internal.write.ClientSealing;
 import dev.confab.sealing.PublicSealKey;
 import java.util.ArrayList;
@@ -365,6 +366,9 @@ public final class ClusterClient implements ClusterReader {
         if (key.isEmpty()) {
             return new Outgoing(withoutNulls(values.keySet(), values), Optional.empty());
         }
+        withoutNulls(values.keySet(), values)
+                .forEach((name, value) ->
+                        ValueSyntax.warning(namespace, name, value, true).ifPresent(program::warn));
         ClientSealing sealing = sealing(namespace);
         return new Outgoing(
                 withoutNulls(values.keySet(), sealing.seal(key.get(), values)),

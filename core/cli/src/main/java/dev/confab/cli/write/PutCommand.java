@@ -15,6 +15,7 @@ import dev.confab.internal.api.message.WriteMessages.ChangeBody;
 import dev.confab.internal.api.message.WriteMessages.ConditionBody;
 import dev.confab.internal.api.message.WriteMessages.TransactionBody;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.text.ValueSyntax;
 import dev.confab.model.Limit;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,6 +75,11 @@ public final class PutCommand extends WriteCommand {
             description = "Only if the key still has that version, 0 for a new key; get --json tells it.")
     private @Nullable Long version;
 
+    @Option(
+            names = "--escape",
+            description = "Store each $${ as $$${, so that readers take it for text and not for a placeholder.")
+    private boolean isEscaping;
+
     @Mixin
     private SealedOption sealed = new SealedOption();
 
@@ -84,7 +90,8 @@ public final class PutCommand extends WriteCommand {
                     "--wait cannot wait for a value that takes effect later; leave out --wait or --at");
         }
         sealed.check(cluster, namespace);
-        Map<String, String> values = Map.of(key, text(cluster));
+        String typed = text(cluster);
+        Map<String, String> values = Map.of(key, isEscaping ? ValueSyntax.escape(typed) : typed);
         SealedOption.warnOfSealedTexts(program(), cluster, namespace, values);
         Optional<String> text = Optional.ofNullable(
                 cluster.sealIfNeeded(namespace, values, false).checked(false).get(key));

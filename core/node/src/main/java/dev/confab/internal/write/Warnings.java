@@ -11,6 +11,7 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Tombstone;
 import dev.confab.internal.text.ShellLine;
+import dev.confab.internal.text.ValueSyntax;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,7 +35,9 @@ public final class Warnings {
     /** False for nearly all writes of single keys, at the cost of a lookup. */
     static boolean mayApply(State state, Command command) {
         for (Operation operation : Edits.operations(command)) {
-            if (mayBeInList(state.namespace(operation.namespace()), operation.key())) {
+            String value = operation.newValue();
+            if (mayBeInList(state.namespace(operation.namespace()), operation.key())
+                    || (value != null && ValueSyntax.mayHaveSyntax(value))) {
                 return true;
             }
         }
@@ -56,11 +59,19 @@ public final class Warnings {
         List<String> warnings = new ArrayList<>();
         namedKeys(after, command)
                 .forEach((namespace, keys) -> warnings.addAll(ofLists(after, command, namespace, keys)));
+        int ofLists = warnings.size();
         warnings.addAll(ofOrders(after, command));
+        Edits.forEach(command, (namespace, key, value) -> {
+            if (value != null && !SystemNamespaces.isReserved(namespace)) {
+                ValueSyntax.warning(namespace, key, value, after.seals().covers(namespace))
+                        .ifPresent(warnings::add);
+            }
+        });
         int omitted = warnings.size() - WARNINGS_MAX;
         if (omitted > 0) {
             warnings.subList(WARNINGS_MAX, warnings.size()).clear();
-            warnings.add("and " + omitted + " more; confab status names all broken lists");
+            warnings.add("and " + omitted + " more"
+                    + (ofLists > WARNINGS_MAX ? "; confab status names all broken lists" : ""));
         }
         return List.copyOf(warnings);
     }

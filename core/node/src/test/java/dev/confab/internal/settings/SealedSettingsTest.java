@@ -265,7 +265,9 @@ final class SealedSettingsTest {
             assertThat(own.setting("escaped", String.class, "").get()).isEqualTo("a${b");
             assertThat(log.lines())
                     .filteredOn(line -> line.contains(own.name() + " has a placeholder"))
-                    .hasSize(2);
+                    .singleElement()
+                    .asString()
+                    .contains("value of default in");
         }
     }
 

@@ -360,7 +360,7 @@ final class Binding<T> extends SettingUpdater<T> {
         Map<String, String> before = Objects.requireNonNullElse(texts, Map.of());
         now.forEach((key, text) -> {
             String namespace = view.present().sealedNamespaceOf(key);
-            if (namespace != null && !text.equals(before.get(key)) && Placeholders.hasEscapeOrDefault(text)) {
+            if (namespace != null && !text.equals(before.get(key)) && Placeholders.hasDefault(text)) {
                 hub.warnRewritten(namespace, key);
             }
         });

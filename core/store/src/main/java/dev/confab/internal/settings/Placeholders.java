@@ -23,7 +23,7 @@ final class Placeholders {
     static final long READ_CHARS_MAX = 16L * RESULT_CHARS_MAX;
 
     private static final String OPEN = "${";
-    private static final Pattern ESCAPE_OR_DEFAULT = Pattern.compile("\\$\\$\\{|\\$\\{[^$}:]*+:");
+    private static final Pattern DEFAULT = Pattern.compile("(?<!\\$)\\$\\{[^$}:]*+:");
 
     private final Function<String, @Nullable String> lookup;
     private final List<String> path = new ArrayList<>();
@@ -41,8 +41,8 @@ final class Placeholders {
     }
 
     /** Whether the text is changed, without an error, even if it names no key that exists. */
-    static boolean hasEscapeOrDefault(String text) {
-        return ESCAPE_OR_DEFAULT.matcher(text).find();
+    static boolean hasDefault(String text) {
+        return DEFAULT.matcher(text).find();
     }
 
     /**

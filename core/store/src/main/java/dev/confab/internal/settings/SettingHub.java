@@ -309,7 +309,7 @@ public final class SettingHub implements LayeredViews.Observer {
 
     void warnRewritten(String namespace, String key) {
         log.warn(
-                "[{}] the sealed value of {} in {} has a placeholder with a default, or an escaped one, and settings resolve that as in any"
+                "[{}] the sealed value of {} in {} has a placeholder with a default, and settings resolve that as in any"
                         + " value; if it is a password, each ${ in it must be written as $${",
                 node,
                 key,
