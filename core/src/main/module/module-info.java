@@ -34,6 +34,7 @@ module dev.confab {
     requires static spring.boot.health;
     requires static spring.context;
     requires static spring.core;
+    requires static spring.expression;
     requires static spring.test;
 
     exports dev.confab;

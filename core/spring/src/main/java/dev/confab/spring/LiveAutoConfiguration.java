@@ -62,6 +62,12 @@ class LiveAutoConfiguration {
     }
 
     @Bean
+    static BeanFactoryPostProcessor confabEscapeKeeper() {
+        return beans ->
+                beans.getBean("confabLiveInstances", LiveInstances.class).keepEscapes();
+    }
+
+    @Bean
     static BeanFactoryPostProcessor confabConditionRecorder() {
         return beans -> {
             if (NodeMode.isProcessingAheadOfTime()) {

@@ -7,6 +7,7 @@ import dev.confab.internal.spring.start.InMemoryNodes;
 import dev.confab.internal.spring.start.NodeMode;
 import dev.confab.internal.spring.start.ReadinessListener;
 import dev.confab.internal.spring.start.RunningNode;
+import dev.confab.internal.spring.start.SecretTexts;
 import dev.confab.internal.spring.start.StartFailure;
 import dev.confab.internal.spring.start.TestContexts;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.context.event.ApplicationContextInitializedEvent;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.event.ApplicationFailedEvent;
+import org.springframework.boot.context.event.ApplicationPreparedEvent;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.context.event.SpringApplicationEvent;
 import org.springframework.boot.context.logging.LoggingApplicationListener;
@@ -42,6 +44,7 @@ final class NodeStarter implements ApplicationListener<SpringApplicationEvent>, 
     private boolean isTest;
     private boolean hasOwnNode; // each level of a @SpringBootTest has, so tests with one parent do not share values
     private List<String> startedWith = List.of();
+    private Runnable endSilence = () -> {};
 
     @Override
     public int getOrder() {
@@ -54,9 +57,13 @@ final class NodeStarter implements ApplicationListener<SpringApplicationEvent>, 
             onEnvironment(prepared);
         } else if (event instanceof ApplicationContextInitializedEvent initialized) {
             onContext(initialized.getApplicationContext());
+        } else if (event instanceof ApplicationPreparedEvent prepared
+                && prepared.getApplicationContext().equals(context)) {
+            endSilence = SecretTexts.silenceWarnings(prepared.getApplicationContext());
         } else if (event instanceof ApplicationStartedEvent started
                 && node != null
                 && started.getApplicationContext().equals(context)) {
+            endSilence.run();
             node.onStarted(started.getApplicationContext().getEnvironment()); // before runners, which may never return
         } else if (event instanceof ApplicationFailedEvent failed
                 && node != null
@@ -116,6 +123,7 @@ final class NodeStarter implements ApplicationListener<SpringApplicationEvent>, 
 
     /** An active context closes the node when its beans are destroyed, another one may never do so. */
     private void onFailure(RunningNode failed, Throwable cause) {
+        endSilence.run();
         failed.onFailure();
         try {
             if (context != null) {

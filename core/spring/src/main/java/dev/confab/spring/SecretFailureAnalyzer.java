@@ -5,6 +5,7 @@ import dev.confab.internal.spring.source.ConfabPropertySource;
 import dev.confab.internal.spring.source.SecretBindHandler;
 import dev.confab.internal.spring.source.SecretProperties;
 import dev.confab.internal.spring.source.SecretValueException;
+import dev.confab.internal.spring.start.StartFailure;
 import dev.confab.internal.state.seal.Seal;
 import dev.confab.sealing.SealedException;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
-/** Explains a start that failed on a sealed value. It comes before Spring Boot's analyzers, which print the value. */
+/** Explains a start that failed on a value of Confab. It comes before Spring Boot's analyzers, which print the value. */
 final class SecretFailureAnalyzer implements FailureAnalyzer, Ordered {
 
     private final @Nullable Object source;
@@ -37,15 +38,18 @@ final class SecretFailureAnalyzer implements FailureAnalyzer, Ordered {
 
     @Override
     public @Nullable FailureAnalysis analyze(Throwable failure) {
+        Optional<FailureAnalysis> explained = StartFailure.Explained.in(failure);
         SealedException sealed = BindFailure.cause(failure, SealedException.class);
         if (sealed != null) {
             return new FailureAnalysis(
-                    String.valueOf(sealed.getMessage()),
+                    explained.map(FailureAnalysis::getDescription).orElse(sealed.getMessage()),
                     "If this node lacks the key, set confab.unseal[0].prefix=" + prefixOf(sealed.namespace())
                             + " and confab.unseal[0].keys=<the PEM file of the private key>. If the value is damaged, write it"
                             + " again. No default is used in its place; for one start, override it with --"
                             + sealed.key() + "=...",
                     sealed);
+        } else if (explained.isPresent()) {
+            return explained.get();
         }
         return Optional.ofNullable(BindFailure.cause(failure, SecretValueException.class))
                 .or(() -> secretIn(failure)

@@ -179,7 +179,7 @@ final class BeanRolloutTest {
 
             assertThat(log.lines())
                     .anyMatch(line -> line.contains(
-                            "the start failed on " + key + " of mail at revision " + revision + " by alice"));
+                            "The start failed on " + key + " of mail at revision " + revision + " by alice"));
         }
     }
 

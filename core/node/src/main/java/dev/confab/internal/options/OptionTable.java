@@ -180,6 +180,10 @@ public final class OptionTable {
                     .is("How large the history may be."),
             Option.map("limits", Limit.class, Long.class, to -> to::limit)
                     .is("Limits that a cluster is founded with, such as namespace-keys."),
+            Option.of("exact-values=false", Boolean.class)
+                    .forApplications()
+                    .is(
+                            "Whether Spring reads values as settings do: $${ is an escape, and no value is run as an expression."),
             Option.of("in-memory", Boolean.class)
                     .forApplications()
                     .is(

@@ -35,6 +35,11 @@ public final class BindFailure {
         return own != null ? String.valueOf(own.getMessage()) : reason(failure, ObjectError::getDefaultMessage);
     }
 
+    /** Whether {@link #reason} is free of secrets already. */
+    public static boolean isWithheld(Throwable failure) {
+        return cause(failure, SealedException.class) != null || cause(failure, SecretValueException.class) != null;
+    }
+
     /** As {@link #reason}, if a secret was bound: the message of a constraint may quote the value, so its code stands in its place. */
     public static String reasonOfSecret(Throwable failure) {
         return reason(failure, error -> "violates " + error.getCode());
@@ -59,6 +64,10 @@ public final class BindFailure {
             return invalid.getValidationErrors().getAllErrors().stream()
                     .map(error -> nameOf(error) + " " + violation.apply(error))
                     .collect(Collectors.joining("; "));
+        }
+        Throwable code = cause(failure, MarkedText.NoLiteralException.class);
+        if (code != null) {
+            return String.valueOf(code.getMessage());
         }
         BindException bind = cause(failure, BindException.class);
         if (bind != null) {

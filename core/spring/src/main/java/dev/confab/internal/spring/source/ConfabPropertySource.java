@@ -43,6 +43,7 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
     private final ThreadLocal<Revision> pinned = new ThreadLocal<>();
 
     private final ApplicationBeans beans;
+    private final boolean isExact;
     private final AtomicReference<@Nullable LayeredValues> start;
     private final List<Subscription> subscriptions = new ArrayList<>();
     private final Object notifying = new Object();
@@ -76,15 +77,21 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
         }
     }
 
-    public ConfabPropertySource(LayeredMap layers, ApplicationBeans beans) {
+    public ConfabPropertySource(LayeredMap layers, ApplicationBeans beans, boolean isExact) {
         super(NAME, layers);
         this.beans = beans;
+        this.isExact = isExact;
         this.start = new AtomicReference<>(beans.values());
         this.listed = new Names(beans.values(), new String[0]);
         this.notified = listed;
         subscriptions.add(layers.listen(Watch.namespace().mode(Delivery.LATEST), event -> onChange(event.keys())));
         subscriptions.addAll(beans.listenToOrders(() -> onChange(Set.of())));
-        SecretProperties.warnOfSyntax(beans.values(), Arrays.asList(listed.array));
+        warnOfSyntax(Arrays.asList(listed.array));
+    }
+
+    /** Whether values are read as settings read them, and none is run as code. */
+    public boolean isExact() {
+        return isExact;
     }
 
     public ApplicationBeans beans() {
@@ -100,7 +107,11 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
     @Override
     public @Nullable Object getProperty(String name) {
         LayeredValues values = values();
-        return values.isCiphertext(name) ? new UnreadableValue(values, name) : values.value(name);
+        if (values.isCiphertext(name)) {
+            return new UnreadableValue(values, name);
+        }
+        String value = values.value(name);
+        return isExact && value != null ? Placeholders.forSpring(value) : value;
     }
 
     @Override
@@ -172,7 +183,7 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
 
     private void onChange(Collection<String> keys) {
         Set<String> changed = new TreeSet<>(keys);
-        SecretProperties.warnOfSyntax(beans.values(), changed);
+        warnOfSyntax(changed);
         synchronized (notifying) {
             Names now = presentNames();
             if (!Arrays.equals(now.array, notified.array)) {
@@ -182,6 +193,12 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
             if (!changed.isEmpty()) {
                 notifyListeners(changed);
             }
+        }
+    }
+
+    private void warnOfSyntax(Collection<String> keys) {
+        if (!isExact) {
+            SecretProperties.warnOfSyntax(beans.values(), keys);
         }
     }
 

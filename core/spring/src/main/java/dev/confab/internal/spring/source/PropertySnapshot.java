@@ -13,11 +13,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
-import org.springframework.core.env.PropertySources;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
@@ -32,6 +32,7 @@ public final class PropertySnapshot {
     private static final String UNREADABLE = "\0unreadable";
 
     private final Map<ConfigurationPropertyName, String> texts = new HashMap<>();
+    private final Map<ConfigurationPropertyName, String> spellings = new HashMap<>();
     private final Map<String, String> ofConfab = new HashMap<>();
     private final Map<ConfigurationPropertyName, Set<ConfigurationPropertyName>> referrers = new HashMap<>();
     private final Set<ConfigurationPropertyName> aboveConfab = new HashSet<>();
@@ -41,10 +42,11 @@ public final class PropertySnapshot {
     /** The names below a list, in the first source that has it: Spring Boot takes a list from one source only. */
     private record Elements(String source, Set<ConfigurationPropertyName> names) {}
 
-    public PropertySnapshot(PropertySources sources) {
+    public PropertySnapshot(Iterable<PropertySource<?>> sources) {
         Map<ConfigurationPropertyName, String> referring = new HashMap<>();
         Set<String> seen = new HashSet<>();
-        boolean isAbove = sources.contains(ConfabPropertySource.NAME);
+        boolean isAbove = StreamSupport.stream(sources.spliterator(), false)
+                .anyMatch(source -> source.getName().equals(ConfabPropertySource.NAME));
         for (PropertySource<?> source : sources) {
             boolean isConfab = source.getName().equals(ConfabPropertySource.NAME);
             isAbove &= !isConfab;
@@ -55,6 +57,7 @@ public final class PropertySnapshot {
                 }
                 ConfigurationPropertyName name = add(source, key, isAbove);
                 texts.putIfAbsent(name, text);
+                spellings.putIfAbsent(name, key);
                 if (isConfab) {
                     ofConfab.put(key, text);
                 }
@@ -114,6 +117,25 @@ public final class PropertySnapshot {
         return Stream.concat(keys().stream(), before.keys().stream())
                 .filter(key -> !Objects.equals(ofConfab.get(key), before.ofConfab.get(key)))
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the properties that have another effective value than in that one because of Confab, as their sources spell them. */
+    public Set<String> differingFrom(PropertySnapshot before) {
+        Set<ConfigurationPropertyName> names =
+                ChangedProperties.of(keysChangedSince(before), this).names();
+        Stream<ConfigurationPropertyName> items = names.stream()
+                .map(PropertySnapshot::withoutIndex)
+                .distinct()
+                .flatMap(list -> Stream.concat(listOf(list).stream(), before.listOf(list).stream()));
+        return Stream.concat(names.stream(), items)
+                .filter(name -> !Objects.equals(effective(name), before.effective(name)))
+                .map(name -> spellings.getOrDefault(name, before.spellings.getOrDefault(name, name.toString())))
+                .collect(Collectors.toSet());
+    }
+
+    /** An item counts only in the first source that has its list. */
+    private @Nullable String effective(ConfigurationPropertyName name) {
+        return withoutIndex(name).equals(name) || listOf(name).contains(name) ? value(name) : null;
     }
 
     /** Whether a source above Confab has that property, or any element of its list. */

@@ -45,7 +45,7 @@ public final class SecretProperties {
         if (!found.isEmpty()) {
             LOG.warn(
                     "the sealed values of {} have an expression, a placeholder with a default or an escaped one, and Spring resolves"
-                            + " that as in any property; if one is a password, choose one without #{ and ${",
+                            + " that as in any property; if one is a password, set confab.exact-values=true, and write each ${ as $${",
                     BeanRejections.listed(found));
         }
     }

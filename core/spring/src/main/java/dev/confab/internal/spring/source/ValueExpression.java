@@ -43,7 +43,12 @@ public record ValueExpression(String text) implements PropertyReader {
     }
 
     public boolean hasCode(PropertySnapshot properties) {
-        return !code(properties).isEmpty();
+        return properties.resolve(text).contains("#{");
+    }
+
+    /** Reads only what is put into the text, and not what an expression looks up. */
+    public PropertyReader placeholders() {
+        return properties -> properties.namesIn(text)::contains;
     }
 
     /** The names in it that may be those of beans, as in {@code #{@app.size}} and {@code #{app.size}}. */

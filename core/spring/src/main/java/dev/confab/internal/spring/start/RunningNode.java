@@ -6,8 +6,10 @@ import dev.confab.internal.node.Node;
 import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.spring.source.ApplicationBeans;
 import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.ExactExpressions;
 import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.ValueSyntax;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -121,8 +123,11 @@ public final class RunningNode {
             LayeredMap layers = confab.layered(
                     environment.getRequiredProperty("confab.namespace").split("/"));
             beans = new ApplicationBeans(NodeAccess.CONFAB.get().node(confab), layers.namespaces());
+            boolean isExact = Binder.get(environment)
+                    .bind(ValueSyntax.EXACT_VALUES, Boolean.class)
+                    .orElse(false);
             awaitReady.run();
-            return new RunningNode(mode, confab, new ConfabPropertySource(layers, beans), release);
+            return new RunningNode(mode, confab, new ConfabPropertySource(layers, beans, isExact), release);
         } catch (RuntimeException e) {
             release.run();
             if (beans != null) {
@@ -173,6 +178,9 @@ public final class RunningNode {
         beans.registerSingleton(ConfabPropertySource.BEAN_NAME, properties);
         beans.registerSingleton(NODE_BEAN, this);
         beans.registerDisposableBean(NODE_BEAN, onDestroy);
+        if (properties.isExact()) {
+            ExactExpressions.addTo(context, properties);
+        }
     }
 
     public void onStarted(ConfigurableEnvironment environment) {

@@ -1,21 +1,22 @@
 package dev.confab.internal.spring.start;
 
 import dev.confab.Confab;
-import dev.confab.Explanation.Written;
-import dev.confab.history.AuditEntry;
-import dev.confab.history.HistoryRange;
 import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.seal.WithheldException;
 import dev.confab.internal.settings.BeanRejections;
 import dev.confab.internal.spring.source.BindFailure;
 import dev.confab.internal.spring.source.ConfabPropertySource;
 import dev.confab.internal.spring.source.PropertyReader;
 import dev.confab.internal.spring.source.PropertySnapshot;
 import dev.confab.internal.spring.source.SpringLog;
+import dev.confab.internal.spring.source.ValueExpression;
 import dev.confab.internal.spring.update.ContextReads;
 import dev.confab.internal.spring.update.ValuePoint;
 import dev.confab.internal.state.rollout.Candidates;
+import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Log;
-import java.time.Duration;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -28,55 +29,121 @@ import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.UnsatisfiedDependencyException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
 
 /** Says which values of Confab a start has failed on, and fails the rollouts that brought them. Used once. */
 public final class StartFailure {
 
-    private static final int KEYS_MAX = 20;
-    private static final Duration HISTORY_WAIT_MAX = Duration.ofSeconds(2);
     private static final Log LOG = SpringLog.of(StartFailure.class);
 
     private final Confab confab;
     private final ConfabPropertySource source;
     private final Throwable failure;
     private final PropertySnapshot properties;
+    private final ConfigurableListableBeanFactory beans;
     private final ContextReads reads;
     private final Set<String> keys = new HashSet<>();
     private final Set<String> candidates = new HashSet<>();
-    private Duration historyWait = HISTORY_WAIT_MAX;
+    private final SecretTexts secrets;
+
+    /** Takes the analysis to Spring Boot's analyzers, as a suppressed exception of the failure. */
+    public static final class Explained extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        private final transient FailureAnalysis analysis;
+
+        private Explained(FailureAnalysis analysis) {
+            super(analysis.getDescription().lines().findFirst().orElse(""), null, false, false);
+            this.analysis = analysis;
+        }
+
+        public static Optional<FailureAnalysis> in(Throwable failure) {
+            return Stream.of(failure.getSuppressed())
+                    .flatMap(one -> Stream.ofNullable(one instanceof Explained own ? own.analysis : null))
+                    .findFirst();
+        }
+    }
 
     public StartFailure(RunningNode node, ConfigurableApplicationContext context, Throwable failure) {
         this.confab = node.confab();
         this.source = node.properties();
         this.failure = failure;
         this.properties = new PropertySnapshot(context.getEnvironment().getPropertySources());
-        ConfigurableListableBeanFactory beans = context.getBeanFactory();
+        this.beans = context.getBeanFactory();
         this.reads = new ContextReads(beans, null);
         Stream.of(beans.getBeanDefinitionNames()).forEach(name -> reads.inspect(name, null));
         LayeredValues values = source.beans().values();
         candidates.addAll(Candidates.keys(Candidates.forNode(values.state().candidates()), values.namespaces()));
         keys.addAll(properties.keys());
         keys.addAll(candidates);
+        this.secrets = new SecretTexts(values);
     }
 
     /** If Spring names no property, any candidate that the application binds may be the cause. */
     public void report() {
         List<PropertyReader> named = namedReaders();
-        String reason = BindFailure.reason(failure);
-        if (!named.isEmpty()) {
-            List<String> causes = keysOf(named.stream());
-            causes.stream()
-                    .limit(KEYS_MAX)
-                    .forEach(key -> LOG.error("the start failed on {}: {}", describe(key), reason));
-            source.beans().failRollouts(causes, "its start failed on " + BeanRejections.listed(causes) + ": " + reason);
-            return;
+        List<String> causes = keysOf(named.stream());
+        if (causes.isEmpty()) {
+            reportBean();
+        } else {
+            explain(causes);
         }
+        List<String> blamed = named.isEmpty() ? keysOf(reads.all()) : causes;
+        String where = named.isEmpty() ? "" : " on " + BeanRejections.listed(causes);
+        source.beans().failRollouts(blamed, "its start failed" + where + ": " + reason(causes));
+    }
+
+    private void explain(List<String> causes) {
+        Culprits culprits = new Culprits(confab, source, causes, candidates);
+        String details = causes.stream().anyMatch(secrets::isSecret)
+                ? ""
+                : "\n\n" + NestedExceptionUtils.getMostSpecificCause(failure);
+        String undo = culprits.undo();
+        explain(
+                Escapes.line("The start failed on " + culprits.describe() + ": " + reason(causes)) + details,
+                (undo.isEmpty()
+                                ? "The rollout is told of this failure."
+                                : "Write a good value, or undo the change:" + undo)
+                        + "\nFor one start, override the key with --" + Escapes.line(causes.get(0)) + "=...");
+    }
+
+    /** Spring's own report stays, with its stack trace, unless that has a secret. */
+    private void reportBean() {
         String bean = failedBean();
-        keysOf(reads.behind(Set.of(bean), properties)).stream()
-                .limit(KEYS_MAX)
-                .forEach(key -> LOG.error("the start failed at bean {}, which reads {}", bean, describe(key)));
-        source.beans().failRollouts(keysOf(reads.all()), "its start failed: " + reason);
+        List<String> read = keysOf(reads.behind(Set.of(bean), properties));
+        if (!bean.isEmpty()) {
+            LOG.warn("the start failed: {}", secrets.masked(failure.toString()));
+        }
+        if (!read.isEmpty()) {
+            Culprits culprits = new Culprits(confab, source, read, candidates);
+            LOG.error("the start failed at bean {}, which reads {}", bean, culprits.describe());
+        }
+        if (BindFailure.chain(failure).stream()
+                .map(cause -> String.valueOf(cause.getMessage()))
+                .anyMatch(message -> !secrets.masked(message).equals(message))) {
+            StringWriter trace = new StringWriter();
+            failure.printStackTrace(new PrintWriter(trace));
+            explain(trace.toString(), "Correct the cause. Secrets from Confab are hidden above.");
+        }
+    }
+
+    private void explain(String description, String action) {
+        failure.addSuppressed(
+                new Explained(new FailureAnalysis(secrets.masked(description), action, WithheldException.of(failure))));
+    }
+
+    private String reason(List<String> causes) {
+        Optional<String> secret = causes.stream().filter(secrets::isSecret).findFirst();
+        if (secret.isEmpty() || BindFailure.isWithheld(failure)) {
+            return secrets.masked(BindFailure.reason(failure));
+        }
+        String sealedIn = source.values().sealedNamespaceOf(secret.get());
+        return sealedIn != null
+                ? WithheldException.reason(BindFailure.reasonOfSecret(failure), secret.get() + " in " + sealedIn)
+                : BindFailure.reasonOfSecret(failure) + "; details are withheld, because it has a secret";
     }
 
     private List<PropertyReader> namedReaders() {
@@ -92,7 +159,20 @@ public final class StartFailure {
                                 reads.behind(point.expression(), properties).forEach(readers::add));
             }
         }
+        // Spring names no injection point for a placeholder that it cannot resolve.
+        reads.behind(Set.of(failedBean()), properties)
+                .filter(reader -> reader instanceof ValueExpression one && isUnresolvable(one.text()))
+                .forEach(readers::add);
         return readers;
+    }
+
+    private boolean isUnresolvable(String text) {
+        try {
+            beans.resolveEmbeddedValue(text);
+            return false;
+        } catch (RuntimeException e) {
+            return true;
+        }
     }
 
     /** The innermost; empty if the failure is not that of a bean. */
@@ -109,31 +189,5 @@ public final class StartFailure {
                 .sorted(Comparator.comparing((String key) -> !candidates.contains(key))
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
-    }
-
-    private String describe(String key) {
-        return source.getSource()
-                .explain(key)
-                .effective()
-                .map(held -> key + " of " + held.layer() + " at revision " + held.revision() + " by "
-                        + held.commit()
-                                .map(Written::author)
-                                .or(() -> author(held.revision()))
-                                .orElse("an unknown author"))
-                .orElse(key + ", which a rollout removes");
-    }
-
-    /** A node that has just started has no commits in memory, and a new one gets its history from others a moment later. */
-    private Optional<String> author(long revision) {
-        try {
-            confab.awaitHistory(historyWait);
-            historyWait = Duration.ZERO;
-            return confab.audit(HistoryRange.last(1).upTo(revision)).entries().stream()
-                    .filter(entry -> entry.isCommitted() && entry.revision() == revision)
-                    .map(AuditEntry::author)
-                    .findFirst();
-        } catch (RuntimeException e) { // the history is off, or does not reach back
-            return Optional.empty();
-        }
     }
 }

@@ -5,8 +5,10 @@ import dev.confab.internal.spring.rebind.PropertiesDefinition;
 import dev.confab.internal.spring.source.BoundNames;
 import dev.confab.internal.spring.source.ChangedProperties;
 import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.ExactExpressions;
 import dev.confab.internal.spring.source.PropertyReader;
 import dev.confab.internal.spring.source.PropertySnapshot;
+import dev.confab.internal.spring.source.StoredTexts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +35,7 @@ final class ContextBeans {
     private final ConfigurableListableBeanFactory beans;
     private final ConfabPropertySource source;
     private final LiveInstances lives;
+    private final Configurers configurers;
     private final ContextReads reads;
     private final ContextRestarts restarts;
     private final Map<String, Bean> known = new ConcurrentHashMap<>();
@@ -70,8 +73,8 @@ final class ContextBeans {
         this.lives = lives;
         this.reads = new ContextReads(beans, parent == null ? null : parent.reads);
         this.values = start;
-        this.properties = source.at(
-                start, () -> new PropertySnapshot(context.getEnvironment().getPropertySources()));
+        this.configurers = new Configurers(context);
+        this.properties = source.at(start, configurers::snapshot);
         this.restarts = new ContextRestarts(beans, reads, lives, properties);
         findBeans();
         beans.addBeanPostProcessor(
@@ -82,6 +85,10 @@ final class ContextBeans {
                         return bean;
                     }
                 });
+    }
+
+    Configurers configurers() {
+        return configurers;
     }
 
     ContextRestarts restarts() {
@@ -201,7 +208,7 @@ final class ContextBeans {
             targets.add(new PropertiesCheck(context, bound, own.isMadeByMethod()));
         }
         if (!own.points().isEmpty()) {
-            targets.add(new ValueBean(beans, reads, name, target));
+            targets.add(new ValueBean(reads, this::bringsCode, name, target));
         }
         List<AnnotationValue> schedules = own.annotations().stream()
                 .filter(value -> value.type() == Scheduled.class)
@@ -215,6 +222,10 @@ final class ContextBeans {
                 .map(one -> new UpdateRunner(one, source, context.getClassLoader()))
                 .toList();
         return new Bean(singleton, definition, library, updates, properties);
+    }
+
+    private boolean bringsCode(String text) {
+        return !ExactExpressions.areIn(beans) && new StoredTexts(source, configurers.sources()).bringsCode(text);
     }
 
     private @Nullable LibraryBean library(PropertiesDefinition definition, Object bean, BoundNames names) {

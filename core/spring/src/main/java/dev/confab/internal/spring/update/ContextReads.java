@@ -55,6 +55,10 @@ public final class ContextReads {
         return reads;
     }
 
+    ConfigurableListableBeanFactory beans() {
+        return beans;
+    }
+
     BeanReads of(String name) {
         return byName.getOrDefault(name, NOTHING);
     }

@@ -1,6 +1,7 @@
 package dev.confab.internal.spring.update;
 
 import dev.confab.spring.Live;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -11,15 +12,21 @@ import org.springframework.core.ResolvableType;
 /**
  * Gives each injection point the {@link Live} that it asks for. These are no beans: a library that collects all beans of type
  * {@code Supplier}, as Spring Cloud Function does, must not find them. If the application has such a bean, that one is injected.
- * A {@code @Value} passes the {@link SecretValueCheck} here.
+ * A {@code @Value} gets its marks here, and passes the {@link SecretValueCheck}.
  */
 final class LiveInjection extends ContextAnnotationAutowireCandidateResolver {
 
     private final ListableBeanFactory beans;
     private final LiveInstances instances;
     private final SecretValueCheck secrets;
+    private final UnaryOperator<String> marker;
 
-    LiveInjection(ListableBeanFactory beans, LiveInstances instances, SecretValueCheck secrets) {
+    LiveInjection(
+            ListableBeanFactory beans,
+            LiveInstances instances,
+            SecretValueCheck secrets,
+            UnaryOperator<String> marker) {
+        this.marker = marker;
         this.secrets = secrets;
         this.beans = beans;
         this.instances = instances;
@@ -29,7 +36,9 @@ final class LiveInjection extends ContextAnnotationAutowireCandidateResolver {
     public @Nullable Object getSuggestedValue(DependencyDescriptor descriptor) {
         Object suggested = super.getSuggestedValue(descriptor);
         if (suggested instanceof String text) {
-            secrets.check(text, descriptor);
+            String marked = marker.apply(text);
+            secrets.check(text, marked, descriptor);
+            return marked;
         }
         return suggested == null && descriptor.getDependencyType() == Live.class
                 ? live(descriptor.getResolvableType())

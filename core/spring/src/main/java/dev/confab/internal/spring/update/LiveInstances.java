@@ -2,17 +2,23 @@ package dev.confab.internal.spring.update;
 
 import dev.confab.internal.spring.rebind.PropertiesDefinition;
 import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.ExactExpressions;
 import dev.confab.internal.spring.source.PropertyChanges;
 import dev.confab.internal.spring.source.SecretProperties;
+import dev.confab.internal.spring.source.StoredTexts;
 import dev.confab.spring.Live;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindingPostProcessor;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Makes and injects the {@link Live} of each properties type that somebody asks for. Thread-safe. */
 public final class LiveInstances implements BeanFactoryPostProcessor, PriorityOrdered {
@@ -37,7 +43,15 @@ public final class LiveInstances implements BeanFactoryPostProcessor, PriorityOr
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
         SecretValueCheck secrets = new SecretValueCheck(beans, new SecretProperties(context.getEnvironment(), changes));
         beans.addBeanPostProcessor(secrets);
-        ((DefaultListableBeanFactory) beans).setAutowireCandidateResolver(new LiveInjection(beans, this, secrets));
+        UnaryOperator<String> marker = UnaryOperator.identity();
+        if (changes instanceof ConfabPropertySource source && source.isExact()) {
+            Supplier<Configurers> configurers = SingletonSupplier.of(() -> new Configurers(context));
+            marker = text -> ExactExpressions.areIn(beans)
+                    ? new StoredTexts(source, configurers.get().sources()).mark(text)
+                    : text;
+        }
+        ((DefaultListableBeanFactory) beans)
+                .setAutowireCandidateResolver(new LiveInjection(beans, this, secrets, marker));
     }
 
     /**
@@ -49,6 +63,13 @@ public final class LiveInstances implements BeanFactoryPostProcessor, PriorityOr
         LiveProperties live = instances.computeIfAbsent(type, this::create).live();
         changes.atOneRevision(live::start); // after updates know it, so that it misses none
         return live;
+    }
+
+    /** Lets Spring Boot's binder and the annotations get an escaped placeholder as text. Has to be called after the configurers have run. */
+    public void keepEscapes() {
+        if (changes instanceof ConfabPropertySource source && source.isExact()) {
+            new Configurers(context).resolveOnlyOnce();
+        }
     }
 
     boolean contains(Class<?> type) {

@@ -18,7 +18,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -52,7 +54,12 @@ public final class PropertyUpdates
     private @Nullable LayeredValues start;
     private @Nullable UpdateRunner levels;
 
-    private record Running(ContextBeans beans, RestartKeys restarts) {}
+    private record Running(ContextBeans beans, RestartKeys restarts, ValueReports reports, ChangeEvents events) {
+
+        PropertySnapshot snapshot() {
+            return beans.configurers().snapshot();
+        }
+    }
 
     public PropertyUpdates(ConfigurableApplicationContext context, ConfabPropertySource source, LiveInstances lives) {
         this.context = context;
@@ -76,7 +83,8 @@ public final class PropertyUpdates
                     beans.getBean(LoggingApplicationListener.LOGGING_SYSTEM_BEAN_NAME, LoggingSystem.class),
                     beans.getBean(LoggingApplicationListener.LOGGER_GROUPS_BEAN_NAME, LoggerGroups.class));
             levels = new UpdateRunner(target, source, context.getClassLoader());
-            PropertySnapshot properties = snapshot(context);
+            PropertySnapshot properties =
+                    new PropertySnapshot(context.getEnvironment().getPropertySources());
             Set<String> all = new HashSet<>(properties.keys());
             all.add("logging.level"); // Boot set them before there was a node
             levels.update(ChangedProperties.of(all, properties));
@@ -90,6 +98,8 @@ public final class PropertyUpdates
             Running closed = contexts.remove(of);
             if (closed != null) {
                 closed.beans().close();
+                closed.reports().close();
+                closed.events().close();
                 source.beans().remove(closed);
             }
         } else if (event instanceof ContextRefreshedEvent
@@ -103,9 +113,12 @@ public final class PropertyUpdates
         boolean isOwn = of.equals(context);
         LayeredValues values = isOwn && start != null ? start : source.beans().values();
         Running parent = contexts.get(of.getParent());
+        ContextBeans beans = new ContextBeans(of, source, lives, values, parent == null ? null : parent.beans());
         Running running = new Running(
-                new ContextBeans(of, source, lives, values, parent == null ? null : parent.beans()),
-                new RestartKeys(values));
+                beans,
+                new RestartKeys(values),
+                new ValueReports(of, source, beans.configurers()),
+                new ChangeEvents(of));
         if (isOwn) {
             definitions.forEach(running.beans().restarts()::addDefinition);
         }
@@ -114,7 +127,7 @@ public final class PropertyUpdates
         publish(running);
         if (isOwn) {
             start = null;
-            missed.addAll(snapshot(of).keysChangedSince(running.beans().properties()));
+            missed.addAll(running.snapshot().keysChangedSince(running.beans().properties()));
             if (!missed.isEmpty()) {
                 onChange(Set.of());
             }
@@ -147,15 +160,23 @@ public final class PropertyUpdates
     }
 
     private void update(Set<String> keys) {
-        ChangedProperties changed = ChangedProperties.of(keys, snapshot(context));
+        ChangedProperties changed = ChangedProperties.of(
+                keys, Objects.requireNonNull(contexts.get(context)).snapshot());
         if (levels != null) {
             levels.update(changed);
         }
         lives.update(changed);
+        Map<ChangeEvents, Set<String>> events = new LinkedHashMap<>();
         contexts.forEach((each, running) -> {
-            running.beans().update(each.equals(context) ? changed : ChangedProperties.of(keys, snapshot(each)));
+            ChangedProperties own = each.equals(context) ? changed : ChangedProperties.of(keys, running.snapshot());
+            events.put(
+                    running.events(),
+                    own.snapshot().differingFrom(running.beans().properties()));
+            running.beans().update(own);
             publish(running);
         });
+        CompletableFuture<Void> updated = source.beans().updated();
+        events.forEach((to, differing) -> to.publishAfter(updated, differing));
     }
 
     private void publish(Running running) {
@@ -163,15 +184,12 @@ public final class PropertyUpdates
         if (levels != null) {
             readers.add(LogLevels.READER);
         }
+        running.reports().update(readers, running.beans().properties());
         List<PendingRestart> restarts = running.restarts()
                 .update(running.beans().pendingRestarts(), source.beans().values());
         source.beans()
                 .put(
                         running,
                         new ApplicationBeans.Context(readers, running.beans().properties(), restarts));
-    }
-
-    private static PropertySnapshot snapshot(ConfigurableApplicationContext of) {
-        return new PropertySnapshot(of.getEnvironment().getPropertySources());
     }
 }

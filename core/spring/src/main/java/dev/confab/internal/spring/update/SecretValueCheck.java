@@ -25,8 +25,8 @@ import org.springframework.util.ReflectionUtils;
 record SecretValueCheck(ConfigurableListableBeanFactory beans, SecretProperties secrets) implements BeanPostProcessor {
 
     /** @throws SecretValueException if the text cannot be resolved, evaluated or converted */
-    void check(String text, DependencyDescriptor target) {
-        secretIn(text).ifPresent(secret -> withholding(secret, () -> convert(resolve(text), target)));
+    void check(String text, String marked, DependencyDescriptor target) {
+        secretIn(text).ifPresent(secret -> withholding(secret, () -> convert(resolve(marked), target)));
     }
 
     @Override

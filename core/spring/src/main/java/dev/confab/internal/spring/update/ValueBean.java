@@ -10,6 +10,7 @@ import dev.confab.internal.text.Log;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -25,13 +26,16 @@ final class ValueBean implements Updatable {
 
     private final ConfigurableListableBeanFactory beans;
     private final ContextReads reads;
+    private final Predicate<String> bringsCode;
     private final String name;
     private final @Nullable Object bean;
     private final List<ValuePoint> points;
     private final Map<ValuePoint, Failure> failures = new LinkedHashMap<>();
 
-    ValueBean(ConfigurableListableBeanFactory beans, ContextReads reads, String name, @Nullable Object bean) {
-        this.beans = beans;
+    /** @param bringsCode whether Spring would run a value of Confab for that text of a {@code @Value} */
+    ValueBean(ContextReads reads, Predicate<String> bringsCode, String name, @Nullable Object bean) {
+        this.beans = reads.beans();
+        this.bringsCode = bringsCode;
         this.reads = reads;
         this.name = name;
         this.bean = bean;
@@ -63,7 +67,8 @@ final class ValueBean implements Updatable {
     private void update(ValuePoint point, PropertySnapshot properties) {
         if (bean != null && point.isSettable() && !isOverwritten(point, properties)) {
             point.set(bean, point.resolve(beans, name));
-        } else if (canCheck(point.expression(), properties)) {
+        } else if (canCheck(point.expression(), properties)
+                && !bringsCode.test(point.expression().text())) {
             point.resolve(beans, name);
         }
     }

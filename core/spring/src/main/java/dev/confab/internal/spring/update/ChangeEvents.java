@@ -1,0 +1,75 @@
+package dev.confab.internal.spring.update;
+
+import dev.confab.internal.concurrent.CoalescingTask;
+import dev.confab.internal.spring.source.SpringLog;
+import dev.confab.internal.text.Log;
+import dev.confab.spring.PropertiesChangedEvent;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
+import org.springframework.context.support.AbstractApplicationContext;
+
+/** Publishes the {@link PropertiesChangedEvent}s of one context, one at a time, on a thread of their own. Thread-safe. */
+final class ChangeEvents {
+
+    private static final Log LOG = SpringLog.of(ChangeEvents.class);
+
+    private final ConfigurableApplicationContext context;
+    private final CoalescingTask task = new CoalescingTask(this::startThread, null, this::publish, ChangeEvents::log);
+    private final Set<String> due = new HashSet<>(); // guarded by this
+    private volatile boolean isClosed;
+
+    ChangeEvents(ConfigurableApplicationContext context) {
+        this.context = context;
+    }
+
+    void publishAfter(CompletableFuture<?> updated, Set<String> keys) {
+        var unused = updated.thenRun(() -> {
+            synchronized (this) {
+                due.addAll(keys);
+            }
+            task.ask();
+        });
+    }
+
+    void close() {
+        isClosed = true;
+    }
+
+    /** The context's own multicaster would stop at a listener that throws, and repeat the event in the parent, which has its own. */
+    private void publish() {
+        Set<String> keys = takeDue();
+        if (keys.isEmpty() || isClosed) {
+            return;
+        }
+        SimpleApplicationEventMulticaster listeners = new SimpleApplicationEventMulticaster(context.getBeanFactory());
+        listeners.setErrorHandler(ChangeEvents::log);
+        if (context instanceof AbstractApplicationContext usual) {
+            usual.getApplicationListeners().forEach(listeners::addApplicationListener);
+        }
+        for (String name : context.getBeanNamesForType(ApplicationListener.class, true, false)) {
+            listeners.addApplicationListenerBean(name);
+        }
+        listeners.multicastEvent(new PropertiesChangedEvent(context, keys));
+    }
+
+    private synchronized Set<String> takeDue() {
+        Set<String> keys = Set.copyOf(due);
+        due.clear();
+        return keys;
+    }
+
+    private void startThread(Runnable step) {
+        Thread thread = new Thread(step, "confab-events");
+        thread.setDaemon(true);
+        thread.setContextClassLoader(context.getClassLoader());
+        thread.start();
+    }
+
+    private static void log(Throwable failure) {
+        LOG.warn("a listener of PropertiesChangedEvent failed", failure);
+    }
+}

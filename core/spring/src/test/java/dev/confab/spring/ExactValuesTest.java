@@ -1,0 +1,265 @@
+package dev.confab.spring;
+
+import static dev.confab.spring.Application.NAMESPACE;
+import static dev.confab.spring.Application.write;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.confab.Confab;
+import dev.confab.internal.text.ValueSyntax;
+import dev.confab.testing.LogCapture;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.support.BeanDefinitionBuilder;
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
+import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+
+/** With {@code confab.exact-values}, any text can be stored so that all readers get it, and no value is run as code. */
+public final class ExactValuesTest {
+
+    private static final long SEED = Long.getLong("confab.spring.seed", 58);
+    private static final String EXACT = "--confab.exact-values=true";
+    private static final String CALL = "T(dev.confab.spring.ExactValuesTest).run()";
+    private static final List<String> PARTS =
+            List.of("$", "#", "{", "}", ":", "\\", "${", "#{", "T", "z", "1", "'", "\"", "\uFDD1", "\uFDD2");
+    private static final Map<String, Object> FILE = Map.of("db.url", "<${db.password}>", "own", "#{1 + 1}");
+    private static final AtomicInteger RUNS = new AtomicInteger();
+
+    /** What a writer would have the application run. */
+    public static boolean run() {
+        return RUNS.incrementAndGet() > 0;
+    }
+
+    @ConfigurationProperties("db")
+    record Database(String password, String url) {}
+
+    @ImportAutoConfiguration({LiveAutoConfiguration.class, PropertyPlaceholderAutoConfiguration.class})
+    @EnableConfigurationProperties(Database.class)
+    static class Readers {
+        @Value("${db.password}")
+        volatile String plain;
+
+        @Value("${db.url}")
+        volatile String referring;
+
+        @Value("#{'${db.password}'}")
+        volatile String quoted;
+
+        @Value("#${db.password}#{1 + 1}")
+        volatile String beside;
+
+        final Live<Database> database;
+        final Environment environment;
+
+        Readers(Live<Database> database, Environment environment) {
+            this.database = database;
+            this.environment = environment;
+        }
+
+        void assertAllHave(String text) {
+            assertThat(List.of(plain, quoted, database.get().password(), environment.getProperty("db.password")))
+                    .as("seed %d", SEED)
+                    .containsOnly(text);
+            assertThat(List.of(referring, database.get().url(), environment.resolvePlaceholders("${db.url}")))
+                    .as("seed %d", SEED)
+                    .containsOnly("<" + text + ">");
+            assertThat(beside).isEqualTo("#" + text + "2");
+        }
+    }
+
+    @ImportAutoConfiguration({LiveAutoConfiguration.class, PropertyPlaceholderAutoConfiguration.class})
+    static class Idioms {
+        @Value("#{${map:{:}}}")
+        volatile Map<String, Integer> map;
+
+        @Value("#{'${ids:}'.split(',')}")
+        volatile List<String> ids;
+
+        @Value("#{${size:1} * 2}")
+        volatile int size;
+
+        @Value("${${stage:dev}.host:none}")
+        volatile String host;
+
+        @Value("${own}")
+        volatile int own;
+
+        Idioms(@Value("${fixed:}") String fixed) {}
+    }
+
+    @ImportAutoConfiguration({LiveAutoConfiguration.class, PropertyPlaceholderAutoConfiguration.class})
+    static class Elsewhere {
+        @Bean
+        @ConditionalOnExpression("${flag:false} == true")
+        Integer conditional() {
+            return 1;
+        }
+
+        @Bean
+        static BeanDefinitionRegistryPostProcessor definition() {
+            return registry -> registry.registerBeanDefinition(
+                    "defined",
+                    BeanDefinitionBuilder.genericBeanDefinition(Name.class)
+                            .addConstructorArgValue("${name:}")
+                            .getBeanDefinition());
+        }
+    }
+
+    record Name(String text) {}
+
+    @ImportAutoConfiguration({LiveAutoConfiguration.class, PropertyPlaceholderAutoConfiguration.class})
+    static class OneReader {
+        @Value("${db.password:}")
+        volatile String password;
+    }
+
+    @BeforeEach
+    void reset() {
+        RUNS.set(0);
+    }
+
+    @Test
+    void shouldGiveEveryReaderAnyTextLiveAndAtAStart() {
+        Random random = new Random(SEED);
+        for (int start = 0; start < 10; start++) {
+            String first = start < 2 ? List.of("k9#{Tz4w", "k9\\${T:z}4w").get(start) : password(random);
+            try (ConfigurableApplicationContext context =
+                    Application.with(Readers.class, escaped(first), FILE, EXACT)) {
+                Readers readers = context.getBean(Readers.class);
+                readers.assertAllHave(first);
+                for (int change = 0; change < 30; change++) {
+                    String text = password(random);
+                    write(context, escaped(text));
+
+                    readers.assertAllHave(text);
+                    assertThat(settingOf(context)).isEqualTo(text);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldTellEachWriterWhoGetsSomethingElse(boolean isExact) {
+        Random random = new Random(SEED);
+        try (ConfigurableApplicationContext context =
+                Application.with(OneReader.class, Map.of(), Map.of(), "--confab.exact-values=" + isExact)) {
+            int silent = 0;
+            for (int change = 0; change < 150; change++) {
+                String text = password(random);
+                if (write(context, Map.of("db.password", text)).warnings().isEmpty()) {
+                    silent++;
+                    assertThat(List.of(context.getBean(OneReader.class).password, settingOf(context)))
+                            .as("seed %d", SEED)
+                            .containsOnly(text);
+                }
+            }
+            assertThat(silent).isBetween(20, 130);
+        }
+    }
+
+    @Test
+    void shouldKeepPlaceholdersAndTheIdiomsForLiterals() {
+        Map<String, String> values = Map.of(
+                "map",
+                "{a: 1, 'b c': -2}",
+                "ids",
+                "x,O'Brien",
+                "size",
+                "${four}",
+                "four",
+                "4",
+                "stage",
+                "prod",
+                "prod.host",
+                "h");
+
+        try (ConfigurableApplicationContext context = Application.with(Idioms.class, values, FILE, EXACT)) {
+            Idioms idioms = context.getBean(Idioms.class);
+
+            assertThat(idioms.map).isEqualTo(Map.of("a", 1, "b c", -2));
+            assertThat(idioms.ids).containsExactly("x", "O'Brien");
+            assertThat(List.of(idioms.size, idioms.host, idioms.own)).containsExactly(8, "h", 2);
+        }
+    }
+
+    @Test
+    void shouldRejectAllButLiteralsInAnExpression() {
+        try (ConfigurableApplicationContext context = Application.with(Idioms.class, Map.of(), FILE, EXACT)) {
+            for (String code : List.of(CALL, "{a: " + CALL + "}", "1}#{" + CALL, "systemProperties", "1 + 1", "{")) {
+                write(context, Map.of("map", code, "ids", "' + " + code + " + '", "fixed", "#{" + code + "}"));
+
+                assertThat(context.getBean(Confab.class).status().rejectedValues())
+                        .singleElement()
+                        .satisfies(rejection -> assertThat(rejection.reason()).contains("expected a literal"));
+                assertThat(context.getBean(Idioms.class).ids).containsExactly("' + " + code + " + '");
+            }
+            assertThat(RUNS).hasValue(0);
+        }
+    }
+
+    @Test
+    void shouldRunNoValueInAConditionOrABeanDefinition() {
+        String code = "#{" + CALL + "}";
+        try (ConfigurableApplicationContext context = Application.with(
+                Elsewhere.class, Map.of("flag", "true", "name", code, "separator", "="), FILE, EXACT)) {
+            assertThat(context.containsBean("conditional")).isTrue();
+            assertThat(context.getBean(Name.class).text()).isEqualTo(code);
+        }
+        Map<String, String> split = Map.of("name", "$${none:#{${call}}}", "call", CALL);
+        Application.with(Elsewhere.class, split, FILE, EXACT).close();
+        assertThatThrownBy(() -> Application.with(Elsewhere.class, Map.of("flag", CALL), FILE, EXACT))
+                .hasStackTraceContaining("expected a literal");
+        assertThat(RUNS).hasValue(0);
+    }
+
+    @Test
+    void shouldRunValuesWithoutThePropertyAndWarnOnceForEachKey() {
+        Map<String, String> values = new HashMap<>(Map.of("size", "2", "dev.host", "#{1 + 2}", "unread", "#{1}"));
+        try (LogCapture log = new LogCapture();
+                ConfigurableApplicationContext context = Application.with(Idioms.class, values, FILE)) {
+            write(context, Map.of("size", "2 + 1", "fixed", "#{" + CALL + "}"));
+
+            assertThat(context.getBean(Idioms.class).size).isEqualTo(4);
+            assertThat(context.getBean(Idioms.class).host).isEqualTo("3");
+            assertThat(log.lines())
+                    .filteredOn(line -> line.endsWith("can run code here; set confab.exact-values=true"))
+                    .map(line -> line.replaceAll(".* value of (\\S+) .*", "$1"))
+                    .containsExactly("dev.host", "size", "fixed");
+            assertThat(RUNS).as("runs of a constructor's value").hasValue(0);
+        }
+    }
+
+    private static String settingOf(ConfigurableApplicationContext context) {
+        return context.getBean(Confab.class)
+                .map(NAMESPACE)
+                .setting("db.password", text -> text, "")
+                .get();
+    }
+
+    private static Map<String, String> escaped(String text) {
+        return Map.of("db.password", ValueSyntax.escape(text));
+    }
+
+    private static String password(Random random) {
+        return random.ints(random.nextInt(1, 10), 0, PARTS.size())
+                .mapToObj(PARTS::get)
+                .collect(Collectors.joining());
+    }
+}
