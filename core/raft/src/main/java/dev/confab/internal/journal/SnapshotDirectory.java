@@ -63,11 +63,6 @@ public final class SnapshotDirectory {
         return List.copyOf(sentences);
     }
 
-    /** The good ones, oldest first. */
-    public List<Snapshot> snapshots() {
-        return List.copyOf(snapshots.values());
-    }
-
     /** The good one that goes furthest. */
     public Optional<Snapshot> newest() {
         return Optional.ofNullable(snapshots.lastEntry()).map(Map.Entry::getValue);
@@ -101,12 +96,6 @@ public final class SnapshotDirectory {
             throw new IOException(name + " is not there any more; take the newest one");
         }
         return new SnapshotReader(disk.open(name));
-    }
-
-    /** Reads all of it once more and compares the checksum. */
-    public boolean isGood(Snapshot snapshot) throws IOException {
-        String name = SnapshotFormat.fileName(snapshot.index());
-        return disk.exists(name) && snapshot.equals(SnapshotFormat.check(disk, name));
     }
 
     /** Deletes those that end before that index. */

@@ -58,17 +58,11 @@ public final class ReopeningLedger implements Ledger {
     }
 
     /**
-     * Opens the ledger; where the disk fails, the next try comes later.
+     * Opens the ledger without blocking: until it is open, it knows neither a leader nor voters. If the disk fails, the next try comes
+     * later.
      *
      * @param later runs a task after a delay, on a thread that may block on the disk
      */
-    public static ReopeningLedger start(PeerId self, Opener opener, BiConsumer<Runnable, Duration> later) {
-        ReopeningLedger ledger = new ReopeningLedger(self, opener, later);
-        ledger.open();
-        return ledger;
-    }
-
-    /** As {@link #start}, without blocking: until it is open, it knows neither a leader nor voters. */
     public static ReopeningLedger startLater(PeerId self, Opener opener, BiConsumer<Runnable, Duration> later) {
         ReopeningLedger ledger = new ReopeningLedger(self, opener, later);
         later.accept(ledger::tryAgain, Duration.ZERO);

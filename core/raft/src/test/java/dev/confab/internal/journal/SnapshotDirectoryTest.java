@@ -58,8 +58,9 @@ class SnapshotDirectoryTest {
             assertThat(damaged.list()).contains("50.snapshot.damaged").doesNotContain("50.snapshot");
         }
         disk.cut("50.snapshot", 66);
-        assertThat(directory.isGood(newer)).isFalse();
-        assertThat(directory.isGood(directory.at(40).orElseThrow())).isTrue();
+        assertThat(SnapshotFormat.check(disk, "50.snapshot")).isNull();
+        assertThat(SnapshotFormat.check(disk, "40.snapshot"))
+                .isEqualTo(directory.at(40).orElseThrow());
     }
 
     @Test
@@ -86,7 +87,7 @@ class SnapshotDirectoryTest {
         // when
         SnapshotDirectory again = SnapshotDirectory.open(disk);
         // then
-        assertThat(again.snapshots()).isEmpty();
+        assertThat(again.newest()).isEmpty();
         assertThat(disk.list()).isEmpty();
     }
 
@@ -96,13 +97,13 @@ class SnapshotDirectoryTest {
         SnapshotDirectory directory = SnapshotDirectory.open(disk);
         write(directory, 9, "a");
         write(directory, 10, "");
-        Snapshot oldest = directory.snapshots().get(0);
+        Snapshot oldest = directory.at(9).orElseThrow();
         // when
         directory.deleteBelow(10);
         // then
         assertThat(oldest.index()).isEqualTo(9);
         assertThat(disk.list()).containsExactly("10.snapshot");
-        assertThat(SnapshotDirectory.open(disk).snapshots()).containsExactly(new Snapshot(10, 1, 0));
+        assertThat(SnapshotDirectory.open(disk).newest()).contains(new Snapshot(10, 1, 0));
         assertThatThrownBy(() -> directory.read(oldest)).hasMessageContaining("is not there any more");
     }
 

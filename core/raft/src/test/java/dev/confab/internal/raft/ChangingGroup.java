@@ -105,7 +105,7 @@ final class ChangingGroup implements AutoCloseable {
         Transport reusable = reusable(transport);
         RecordingListener listener = new RecordingListener();
         LedgerOptions options = LedgerFixtures.options(directory(id), electionTimeout, Duration.ofMillis(80));
-        ReopeningLedger ledger = ReopeningLedger.start(
+        ReopeningLedger ledger = OpenedLedgers.start(
                 id.node(),
                 onDiskFailure -> RaftLedger.start(
                         id,

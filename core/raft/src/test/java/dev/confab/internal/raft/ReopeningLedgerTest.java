@@ -89,7 +89,7 @@ class ReopeningLedgerTest {
     @Test
     void shouldCloseWhatFailsWhileItIsBeingOpened() {
         // when
-        ReopeningLedger ledger = ReopeningLedger.start(
+        ReopeningLedger ledger = OpenedLedgers.start(
                 SELF,
                 onDiskFailure -> {
                     Fake fake = new Fake(onDiskFailure);
@@ -111,7 +111,7 @@ class ReopeningLedgerTest {
     @Test
     void shouldNotOpenASecondWhileTheFirstIsBeingOpened() {
         // when
-        ReopeningLedger.start(
+        OpenedLedgers.start(
                 SELF,
                 onDiskFailure -> {
                     onDiskFailure.accept(new IOException("EIO"));
@@ -152,7 +152,7 @@ class ReopeningLedgerTest {
     }
 
     private ReopeningLedger start() {
-        return ReopeningLedger.start(SELF, this::open, (task, delay) -> later.add(task));
+        return OpenedLedgers.start(SELF, this::open, (task, delay) -> later.add(task));
     }
 
     private Ledger open(Consumer<Throwable> onDiskFailure) {

@@ -32,9 +32,6 @@ public final class BroadcastTree {
     /** So many are told directly, and no node pushes one entry to more. */
     public static final int DIRECT_MAX = 10;
 
-    /** Of nobody. */
-    public static final BroadcastTree NONE = new BroadcastTree(List.of());
-
     private static final int PARTS = 8;
     private static final int LAZY_MAX = 6;
 

@@ -40,7 +40,7 @@ public final class Fleet implements Population {
     private final List<Turn> ticking;
     private final List<Turn> probing;
     private final Epoch epoch = new Epoch(1, 7);
-    private BroadcastTree broadcastTree = BroadcastTree.NONE;
+    private BroadcastTree broadcastTree = BroadcastTree.of(List.of());
     private Spread spread = new Spread(0, 0, 0);
     private long messages;
     private long bytes;

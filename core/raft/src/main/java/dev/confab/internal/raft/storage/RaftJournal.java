@@ -2,7 +2,6 @@ package dev.confab.internal.raft.storage;
 
 import dev.confab.internal.journal.Journal;
 import dev.confab.internal.journal.JournalRecord;
-import dev.confab.internal.journal.Position;
 import io.atomix.protocols.raft.storage.log.RaftLog;
 import io.atomix.protocols.raft.storage.log.RaftLogReader;
 import io.atomix.protocols.raft.storage.log.RaftLogWriter;
@@ -38,10 +37,6 @@ public final class RaftJournal extends RaftLog {
 
     long lastIndex() {
         return journal.lastIndex();
-    }
-
-    Position last() {
-        return journal.last();
     }
 
     /** Thread-safe. */

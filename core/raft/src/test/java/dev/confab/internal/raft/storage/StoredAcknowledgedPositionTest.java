@@ -26,7 +26,7 @@ class StoredAcknowledgedPositionTest {
             // given
             RaftFiles files = open();
             files.log().append(new InitializeEntry(seed + 1, 1));
-            Position last = files.log().last();
+            Position last = last(files.log());
 
             // when
             files.acknowledgedPositionStore().settle(last);
@@ -34,7 +34,7 @@ class StoredAcknowledgedPositionTest {
 
             // then
             RaftFiles afterwards = open();
-            assertThat(afterwards.log().last()).isEqualTo(last);
+            assertThat(last(afterwards.log())).isEqualTo(last);
             assertThat(afterwards
                             .acknowledgedPositionStore()
                             .acknowledgedPosition()
@@ -61,5 +61,9 @@ class StoredAcknowledgedPositionTest {
         return RaftFiles.open(options, new DiskGuard(failure -> {
             throw new AssertionError(failure);
         }));
+    }
+
+    private static Position last(RaftJournal log) {
+        return new Position(log.termAt(log.lastIndex()), log.lastIndex());
     }
 }
