@@ -20,6 +20,7 @@ import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MembershipCodec;
 import dev.confab.internal.gossip.membership.MembershipMessage;
 import dev.confab.internal.gossip.membership.MembershipOptions;
+import dev.confab.internal.gossip.membership.MembershipVariants;
 import dev.confab.internal.gossip.membership.ProbePayload;
 import dev.confab.internal.gossip.membership.Update;
 import dev.confab.internal.gossip.transport.ConnectedPeers;
@@ -203,8 +204,7 @@ final class GossipTest {
     }
 
     private Gossip gossip(FormationProtocol formation) {
-        MembershipOptions options =
-                MembershipOptions.builder().retention(RETENTION).build();
+        MembershipOptions options = MembershipVariants.retention(RETENTION);
         return new Gossip(
                 SELF, options, formation, log(), transport(), Runnable::run, () -> now, new Random(1), listener());
     }

@@ -8,6 +8,7 @@ import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MembershipCodec;
 import dev.confab.internal.gossip.membership.MembershipMessage;
 import dev.confab.internal.gossip.membership.MembershipOptions;
+import dev.confab.internal.gossip.membership.MembershipVariants;
 import dev.confab.internal.gossip.membership.Update;
 import dev.confab.internal.gossip.transport.ConnectedPeers;
 import dev.confab.internal.gossip.transport.ConnectionState;
@@ -67,7 +68,7 @@ final class ProtectedNode {
     }
 
     ProtectedNode(String certificate) {
-        this(certificate, MembershipOptions.builder().build());
+        this(certificate, MembershipVariants.DEFAULT);
     }
 
     /** A peer that listens at an address of its name. */

@@ -93,8 +93,7 @@ final class VoterProtectionTest {
 
     @Test
     void shouldLetAVoterInWhenTheMemberTableIsFull() {
-        node = new ProtectedNode(
-                VOTER, MembershipOptions.builder().membersMax(2).build());
+        node = new ProtectedNode(VOTER, MembershipOptions.of(List.of(), 2));
         node.gossip(member, record(member));
 
         assertThat(refusal(node.peer("late", "orders"))).isPresent();

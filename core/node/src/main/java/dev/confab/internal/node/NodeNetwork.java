@@ -118,12 +118,11 @@ final class NodeNetwork {
         if (directory != null) {
             seeds.addAll(directory.voterAddressFile().seeds());
         }
-        MembershipOptions.Builder builder =
-                MembershipOptions.builder().seeds(seeds.subList(0, Math.min(seeds.size(), Seed.SEEDS_MAX)));
-        return options.protection().secret() == null
-                ? builder.membersMax(TransportLimits.DEFAULT.outboundConnectionsMax())
-                        .build()
-                : builder.build();
+
+        int membersMax = options.protection().secret() == null
+                ? TransportLimits.DEFAULT.outboundConnectionsMax()
+                : MembershipOptions.MEMBERS_MAX;
+        return MembershipOptions.of(seeds.subList(0, Math.min(seeds.size(), Seed.SEEDS_MAX)), membersMax);
     }
 
     private static FormationProtocol formation(NodeOptions options, LocalState local, Member self, Random random) {

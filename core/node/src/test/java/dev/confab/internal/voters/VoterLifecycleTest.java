@@ -127,7 +127,7 @@ final class VoterLifecycleTest {
         Member self = new Member(SELF, transport.advertised(), 1, MemberState.ALIVE, NodeMetadata.NONE);
         Gossip gossip = new Gossip(
                 self,
-                MembershipOptions.builder().build(),
+                MembershipOptions.of(List.of(), MembershipOptions.MEMBERS_MAX),
                 Formation.settled(founder(transport, "a"), founding()),
                 new ReplicaLog(replica, clusterBinding),
                 transport,

@@ -6,12 +6,12 @@ import java.util.List;
 /**
  * The settings of {@link Membership}. Immutable.
  *
- * @param seeds the seeds, this node itself perhaps among them
+ * @param seeds the seeds, this node itself perhaps among them; at most {@link Seed#SEEDS_MAX}
  * @param probeIntervalNanos the pause between two probes of one node
- * @param probeTimeoutNanos how long a probe waits for its answer before others are asked to help
+ * @param probeTimeoutNanos how long a probe waits for its answer before others are asked to help; longer than a round trip
  * @param newsIntervalNanos the pause between two tellings of news, while there are any
  * @param reunionIntervalNanos the pause between two probes of seeds that were not heard of, or of the dead
- * @param retentionNanos for how long those that are gone are remembered
+ * @param retentionNanos for how long those that are gone are remembered; longer than the longest partition that is to heal by itself
  * @param membersMax how many members the table takes, this node and the gone included; the gone make room for newcomers
  */
 public record MembershipOptions(
@@ -22,6 +22,9 @@ public record MembershipOptions(
         long reunionIntervalNanos,
         long retentionNanos,
         int membersMax) {
+
+    /** How many members a table takes, unless each of them needs a connection. */
+    public static final int MEMBERS_MAX = 10_000;
 
     /** How many peers are asked to probe one that does not answer: k in SWIM §3.1. */
     static final int HELPERS = 3;
@@ -44,12 +47,34 @@ public record MembershipOptions(
     /** The shortest suspicion, in probe intervals. */
     private static final double SUSPICION_INTERVALS_MIN = 3;
 
+    /** @throws IllegalArgumentException if a limit is not kept, or the timeout leaves no time for the help of others */
+    public MembershipOptions {
+        if (seeds.size() > Seed.SEEDS_MAX) {
+            throw new IllegalArgumentException("seeds must be at most " + Seed.SEEDS_MAX + ", were " + seeds.size());
+        }
+        if (membersMax < 1) {
+            throw new IllegalArgumentException("membersMax must be >= 1, was " + membersMax);
+        }
+        if (probeTimeoutNanos >= probeIntervalNanos) {
+            throw new IllegalArgumentException("probeTimeout must be shorter than probeInterval, were "
+                    + Duration.ofNanos(probeTimeoutNanos) + " and " + Duration.ofNanos(probeIntervalNanos));
+        }
+        seeds = List.copyOf(seeds);
+    }
+
     /**
-     * Returns a builder with the defaults: no seeds, a probe per second with a timeout of half a second, one look for the
-     * lost per 10 s, the dead remembered for a day, 10,000 members.
+     * Returns the options of a node: a probe per second with a timeout of half a second, one look for the lost per 10 s, the dead
+     * remembered for a day.
      */
-    public static Builder builder() {
-        return new Builder();
+    public static MembershipOptions of(List<Seed> seeds, int membersMax) {
+        return new MembershipOptions(
+                seeds,
+                /* probeIntervalNanos= */ Duration.ofSeconds(1).toNanos(),
+                /* probeTimeoutNanos= */ Duration.ofMillis(500).toNanos(),
+                /* newsIntervalNanos= */ Duration.ofMillis(200).toNanos(),
+                /* reunionIntervalNanos= */ Duration.ofSeconds(10).toNanos(),
+                /* retentionNanos= */ Duration.ofHours(24).toNanos(),
+                membersMax);
     }
 
     /**
@@ -67,73 +92,5 @@ public record MembershipOptions(
     long suspicionMinNanos(int living) {
         double intervals = Math.max(SUSPICION_INTERVALS_MIN, Math.log10(Math.max(1, living)));
         return (long) (intervals * probeIntervalNanos);
-    }
-
-    /** Builds {@link MembershipOptions}. Not thread-safe. */
-    public static final class Builder {
-
-        private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
-        private static final Duration REUNION_INTERVAL = Duration.ofSeconds(10);
-
-        private List<Seed> seeds = List.of();
-        private Duration probeTimeout = Duration.ofMillis(500);
-        private Duration retention = Duration.ofHours(24);
-        private int membersMax = 10_000;
-
-        private Builder() {}
-
-        /** At most {@link Seed#SEEDS_MAX}. */
-        public Builder seeds(List<Seed> seeds) {
-            if (seeds.size() > Seed.SEEDS_MAX) {
-                throw new IllegalArgumentException(
-                        "seeds must be at most " + Seed.SEEDS_MAX + ", were " + seeds.size());
-            }
-            this.seeds = List.copyOf(seeds);
-            return this;
-        }
-
-        /** Must be positive, and longer than a message takes there and back. */
-        public Builder probeTimeout(Duration timeout) {
-            this.probeTimeout = requirePositive("probeTimeout", timeout);
-            return this;
-        }
-
-        /** Must be positive, and longer than the longest partition that is to heal by itself. */
-        public Builder retention(Duration duration) {
-            this.retention = requirePositive("retention", duration);
-            return this;
-        }
-
-        /** Must be at least 1. */
-        public Builder membersMax(int max) {
-            if (max < 1) {
-                throw new IllegalArgumentException("membersMax must be >= 1, was " + max);
-            }
-            this.membersMax = max;
-            return this;
-        }
-
-        /** @throws IllegalArgumentException where the timeout leaves no time for the help of others */
-        public MembershipOptions build() {
-            if (probeTimeout.compareTo(PROBE_INTERVAL) >= 0) {
-                throw new IllegalArgumentException("probeTimeout must be shorter than probeInterval, were "
-                        + probeTimeout + " and " + PROBE_INTERVAL);
-            }
-            return new MembershipOptions(
-                    seeds,
-                    PROBE_INTERVAL.toNanos(),
-                    probeTimeout.toNanos(),
-                    PROBE_INTERVAL.toNanos() / 5,
-                    REUNION_INTERVAL.toNanos(),
-                    retention.toNanos(),
-                    membersMax);
-        }
-
-        private static Duration requirePositive(String name, Duration duration) {
-            if (duration.isNegative() || duration.isZero()) {
-                throw new IllegalArgumentException(name + " must be positive, was " + duration);
-            }
-            return duration;
-        }
     }
 }

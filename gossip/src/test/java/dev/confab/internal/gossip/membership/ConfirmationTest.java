@@ -61,7 +61,7 @@ final class ConfirmationTest {
 
     @Test
     void shouldCountTheFirstAnswerOfASeed() {
-        node = new MembershipHarness(MembershipOptions.builder().seeds(List.of(Seed.parse("b:1"))));
+        node = new MembershipHarness(MembershipOptions.of(List.of(Seed.parse("b:1")), MembershipOptions.MEMBERS_MAX));
         node.live(0.05, "b");
         asked = node.now;
         node.live(0.4, "b");

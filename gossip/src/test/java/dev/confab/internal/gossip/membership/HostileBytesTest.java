@@ -97,8 +97,7 @@ class HostileBytesTest {
 
     @Test
     void shouldTakeInNoMoreThanTheTableHoldsOfAMillionMembers() {
-        MembershipHarness node =
-                new MembershipHarness(MembershipOptions.builder().membersMax(500));
+        MembershipHarness node = new MembershipHarness(MembershipOptions.of(List.of(), 500));
         Address address = Address.parse("liar:1");
         for (int i = 0; i < 1_000; i++) {
             List<Update> thousand = new ArrayList<>();
@@ -114,7 +113,7 @@ class HostileBytesTest {
     /** Proves the arithmetic of {@code UPDATES_BYTES_MAX}, with the longest of everything. */
     @Test
     void shouldKeepEveryDatagramWithinItsSize() {
-        MembershipHarness node = new MembershipHarness(MembershipOptions.builder());
+        MembershipHarness node = new MembershipHarness(MembershipVariants.DEFAULT);
         IntStream.range(0, 300).forEach(i -> node.tell("t", Update.of(member("n".repeat(i % 60) + i, i))));
         node.live(
                 30,
@@ -135,7 +134,7 @@ class HostileBytesTest {
 
     @Test
     void shouldSendARecordThatNoDatagramHoldsWithTablesOnly() {
-        MembershipHarness node = new MembershipHarness(MembershipOptions.builder());
+        MembershipHarness node = new MembershipHarness(MembershipVariants.DEFAULT);
         node.live(3);
         NodeMetadata most = NodeMetadata.of(Map.of("z", "\u20ac".repeat(85)));
         Member wide = new Member(PeerId.of("b"), new Address("\u20ac".repeat(255), 1), 1, MemberState.ALIVE, most);

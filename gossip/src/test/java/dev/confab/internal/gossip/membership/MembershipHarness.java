@@ -28,13 +28,13 @@ final class MembershipHarness extends QuietHost {
     boolean isTransferring;
     long now = -1_000_000_000L; // as System.nanoTime may be
 
-    MembershipHarness(MembershipOptions.Builder options) {
-        membership = new Membership(SELF, options.build(), this, new Random(1));
+    MembershipHarness(MembershipOptions options) {
+        membership = new Membership(SELF, options, this, new Random(1));
     }
 
     /** A node that knows those peers, at {@code <name>:1} with incarnation 1. */
     static MembershipHarness knowing(String... peers) {
-        MembershipHarness harness = new MembershipHarness(MembershipOptions.builder());
+        MembershipHarness harness = new MembershipHarness(MembershipVariants.DEFAULT);
         for (String peer : peers) {
             harness.tell("teller", Update.of(member(peer, 1)));
         }

@@ -54,8 +54,7 @@ class MembershipTest {
 
     @Test
     void shouldTakeInNoMoreThanTheLimitAndLetTheGoneMakeRoom() {
-        MembershipHarness node =
-                new MembershipHarness(MembershipOptions.builder().membersMax(3));
+        MembershipHarness node = new MembershipHarness(MembershipOptions.of(List.of(), 3));
         node.tell("t", Update.of(member("b", 1)), Update.of(member("c", 1)), Update.of(member("d", 1)));
         assertThat(node.membership.members()).hasSize(3);
         assertThat(refuse(node, "d", "d:1", false)).contains("its 3 members and takes no more");
@@ -79,8 +78,8 @@ class MembershipTest {
     @Test
     void shouldTryASeedUntilItAnswersFromWhateverAddress() {
         // given a seed whose address is an alias of what its node advertises; the seed that is this node is left out
-        MembershipHarness node = new MembershipHarness(
-                MembershipOptions.builder().seeds(List.of(Seed.parse("self:1"), Seed.parse("alias:1"))));
+        MembershipHarness node = new MembershipHarness(MembershipOptions.of(
+                List.of(Seed.parse("self:1"), Seed.parse("alias:1")), MembershipOptions.MEMBERS_MAX));
         node.live(2.9, "alias");
         assertThat(node.sent).extracting(OutgoingMessage::to).hasSize(3).containsOnly(Address.parse("alias:1"));
         // when
@@ -117,8 +116,7 @@ class MembershipTest {
 
     @Test
     void shouldRememberTheDeadAndThenForgetThem() {
-        MembershipHarness node =
-                new MembershipHarness(MembershipOptions.builder().retention(Duration.ofMinutes(10)));
+        MembershipHarness node = new MembershipHarness(MembershipVariants.retention(Duration.ofMinutes(10)));
         node.tell("b", Update.of(member("b", 1)), Update.of(member("c", 1)));
         node.tell("b", Update.of(member("c", 1).as(MemberState.DEAD)));
         // when somebody still says that it is alive
@@ -135,8 +133,7 @@ class MembershipTest {
 
     @Test
     void shouldForgetAtTheSameTimeWhatItLearnedToBeDeadForLong() {
-        MembershipHarness node =
-                new MembershipHarness(MembershipOptions.builder().retention(Duration.ofMinutes(10)));
+        MembershipHarness node = new MembershipHarness(MembershipVariants.retention(Duration.ofMinutes(10)));
         Update dead = new Update(member("c", 1).as(MemberState.DEAD), null, 8 * 60);
         node.receive("b", new Table(List.of(), List.of(dead), false));
         assertThat(node.membership.members()).containsKey(PeerId.of("c"));
@@ -216,11 +213,12 @@ class MembershipTest {
         List<Update> many = Collections.nCopies(Table.MEMBERS_MAX + 1, Update.of(SELF));
         assertThatThrownBy(() -> new Table(List.of(), many, false)).hasMessageContaining("at most 1000");
         List<Seed> seeds = Collections.nCopies(Seed.SEEDS_MAX + 1, Seed.parse("a:1"));
-        assertThatThrownBy(() -> MembershipOptions.builder().seeds(seeds)).hasMessageContaining("at most 31");
+        assertThatThrownBy(() -> MembershipOptions.of(seeds, MembershipOptions.MEMBERS_MAX))
+                .hasMessageContaining("at most 31");
         assertThatThrownBy(() -> NodeMetadata.of(Map.of("zone", "z".repeat(NodeMetadata.BYTES_MAX))))
                 .hasMessageContaining("at most 256 bytes, had 260");
-        MembershipOptions.Builder slow = MembershipOptions.builder().probeTimeout(Duration.ofSeconds(1));
-        assertThatThrownBy(slow::build).hasMessageContaining("must be shorter than probeInterval");
+        assertThatThrownBy(() -> MembershipVariants.probeTimeout(Duration.ofSeconds(1)))
+                .hasMessageContaining("must be shorter than probeInterval");
     }
 
     private static TableDigest digest(MembershipHarness node) {

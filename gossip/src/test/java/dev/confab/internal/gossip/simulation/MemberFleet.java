@@ -70,7 +70,7 @@ final class MemberFleet {
         private Node(int number) {
             this.number = number;
             this.resumedNanos = network.now();
-            MembershipOptions options = MembershipOptions.builder().seeds(seeds).build();
+            MembershipOptions options = MembershipOptions.of(seeds, MembershipOptions.MEMBERS_MAX);
             Member self = new Member(PeerId.of("n" + number), address(number), starts);
             this.membership = new Membership(self, options, this, random);
         }

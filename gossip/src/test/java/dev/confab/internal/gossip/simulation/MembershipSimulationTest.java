@@ -103,10 +103,7 @@ class MembershipSimulationTest {
             lives += 1_000; // far above what refutations add
             int port = number < SEED_LIST.size() ? 1 : lives / 1_000;
             Member self = new Member(PeerId.of("node-" + number), new Address("host-" + number, port), lives);
-            MembershipOptions options = MembershipOptions.builder()
-                    .seeds(SEED_LIST)
-                    .membersMax(NODES)
-                    .build();
+            MembershipOptions options = MembershipOptions.of(SEED_LIST, NODES);
             nodes.put(number, new Membership(self, options, new NeverBackwards(), random));
         }
 

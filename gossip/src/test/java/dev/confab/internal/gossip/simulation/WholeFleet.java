@@ -132,7 +132,7 @@ public final class WholeFleet implements Population {
     private Gossip gossip(WholeNode node) {
         return new Gossip(
                 new Member(WholeNode.nameOf(node.number), WholeNode.addressOf(node.number), 1),
-                MembershipOptions.builder().seeds(seeds).build(),
+                MembershipOptions.of(seeds, MembershipOptions.MEMBERS_MAX),
                 Formation.settled(founder(node.number), record),
                 node.log,
                 node.transport,
