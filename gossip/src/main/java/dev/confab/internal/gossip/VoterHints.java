@@ -25,11 +25,9 @@ record VoterHints(boolean isQuestion, VoterNames names, List<PeerId> nodes) {
 
     byte[] encode() {
         WireWriter writer = WireWriter.create().writeByte(FORMAT).writeBoolean(isQuestion);
-        writer.writeCount(names.names().size());
-        names.names().forEach(writer::writeString);
-        writer.writeCount(nodes.size());
-        nodes.forEach(node -> writer.writeString(node.name()));
-        return writer.toBytes();
+        writer.writeList(names.names(), WireWriter::writeString);
+        return writer.writeList(nodes, (out, node) -> out.writeString(node.name()))
+                .toBytes();
     }
 
     static VoterHints decode(byte[] bytes) {

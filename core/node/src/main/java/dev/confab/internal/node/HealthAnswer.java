@@ -29,8 +29,7 @@ record HealthAnswer(NodeReport report, Map<String, String> voters) {
                 .writeCount(report.rejectedValueCount());
         List<Rejection> first =
                 report.rejectedValues().stream().limit(REJECTIONS_MAX).toList();
-        writer.writeCount(first.size());
-        first.forEach(rejection -> write(writer, rejection));
+        writer.writeList(first, HealthAnswer::write);
         writer.writeCount(voters.size());
         voters.forEach((node, address) -> writer.writeString(node).writeString(address));
         return writer.toBytes();

@@ -145,9 +145,7 @@ final class LeaderQuestions {
     }
 
     private static byte[] encodeTexts(List<String> texts) {
-        WireWriter writer = WireWriter.create().writeCount(texts.size());
-        texts.forEach(writer::writeString);
-        return writer.toBytes();
+        return WireWriter.create().writeList(texts, WireWriter::writeString).toBytes();
     }
 
     private static List<String> readTexts(WireReader reader) {

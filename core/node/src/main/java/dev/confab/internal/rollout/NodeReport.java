@@ -80,8 +80,7 @@ record NodeReport(
         writer.writeBoolean(role == Role.VOTER)
                 .writeBoolean(role == Role.LEADER)
                 .writeBoolean(hasCheck)
-                .writeCount(keyPrefixes.size());
-        keyPrefixes.forEach(writer::writeString);
+                .writeList(keyPrefixes, WireWriter::writeString);
         byRollout.forEach((id, finding) -> writer.writeBytes(finding.keys.read().toByteArray())
                 .writeBytes(finding.keys.needingRestart().toByteArray())
                 .writeString(finding.pendingReason));

@@ -75,10 +75,8 @@ record RolloutKeys(boolean isForRequests, SortedMap<String, SortedSet<String>> b
 
     byte[] encode() {
         WireWriter writer = WireWriter.create().writeBoolean(isForRequests).writeCount(byNamespace.size());
-        byNamespace.forEach((namespace, keys) -> {
-            writer.writeString(namespace).writeCount(keys.size());
-            keys.forEach(writer::writeString);
-        });
+        byNamespace.forEach(
+                (namespace, keys) -> writer.writeString(namespace).writeList(keys, WireWriter::writeString));
         return writer.toBytes();
     }
 

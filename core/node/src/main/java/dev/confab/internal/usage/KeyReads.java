@@ -52,8 +52,7 @@ record KeyReads(Set<String> settingKeys, Set<String> watchedKeys, Set<String> wa
     byte[] encode() {
         WireWriter writer = WireWriter.create();
         for (Set<String> texts : List.of(settingKeys, watchedKeys, watchedPrefixes, missing)) {
-            writer.writeCount(texts.size());
-            new TreeSet<>(texts).forEach(writer::writeString);
+            writer.writeList(new TreeSet<>(texts), WireWriter::writeString);
         }
         return writer.toBytes();
     }

@@ -64,7 +64,7 @@ public final class BroadcastCodec {
             writer.writeCount(pull.bytesMax());
         } else if (message instanceof Range range) {
             HeadCodec.write(writer.writeByte(RANGE).writeLong(range.request()), range.head());
-            writeEntries(writer, range.entries());
+            writer.writeList(range.entries(), BroadcastCodec::writeEntry);
         } else if (message instanceof Later later) {
             writer.writeByte(LATER).writeLong(later.request());
         } else if (message instanceof SnapshotOffer offer) {
@@ -135,7 +135,7 @@ public final class BroadcastCodec {
                     .writeByte(push.forwardScope().depth())
                     .writeLong(push.forwardScope().origin());
         }
-        writeEntries(writer, push.entries());
+        writer.writeList(push.entries(), BroadcastCodec::writeEntry);
     }
 
     private static ForwardScope readWay(WireReader reader) {
@@ -144,11 +144,6 @@ public final class BroadcastCodec {
             throw new MalformedException("a push's depth must be 1 to " + (TreePosition.DIGITS - 1) + ", was " + depth);
         }
         return new ForwardScope(reader.readLong(), depth);
-    }
-
-    private static void writeEntries(WireWriter writer, List<Entry> entries) {
-        writer.writeCount(entries.size());
-        entries.forEach(entry -> writeEntry(writer, entry));
     }
 
     private static List<Entry> readEntries(WireReader reader) {

@@ -36,10 +36,7 @@ final class FieldCodecs {
     }
 
     static void writeFounders(WireWriter writer, List<Founder> founders) {
-        writer.writeCount(founders.size());
-        for (Founder founder : founders) {
-            writeFounder(writer, founder);
-        }
+        writer.writeList(founders, FieldCodecs::writeFounder);
     }
 
     static List<Founder> readFounders(WireReader reader) {
@@ -57,8 +54,7 @@ final class FieldCodecs {
     }
 
     static void writeUpdates(WireWriter writer, List<Update> updates) {
-        writer.writeCount(updates.size());
-        updates.forEach(update -> writeUpdate(writer, update));
+        writer.writeList(updates, FieldCodecs::writeUpdate);
     }
 
     static List<Update> readUpdates(WireReader reader, int max) {

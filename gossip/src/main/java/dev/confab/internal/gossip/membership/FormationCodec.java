@@ -112,8 +112,7 @@ public final class FormationCodec {
 
     private static void writeCandidacy(WireWriter writer, Candidacy candidacy) {
         FieldCodecs.writeFounder(writer, candidacy.self());
-        writer.writeCount(candidacy.seeds().size());
-        candidacy.seeds().forEach(writer::writeString);
+        writer.writeList(candidacy.seeds(), WireWriter::writeString);
         FieldCodecs.writeFounders(writer, candidacy.view());
     }
 

@@ -69,8 +69,7 @@ public final class MembershipCodec {
             sketch.hashes().forEach(writer::writeLong);
         } else if (message instanceof Table table) {
             writer.writeByte(TABLE).writeBoolean(table.isAnswerWanted());
-            writer.writeCount(table.buckets().size());
-            table.buckets().forEach(writer::writeCount);
+            writer.writeList(table.buckets(), WireWriter::writeCount);
             FieldCodecs.writeUpdates(writer, table.updates());
         }
         return writer.toBytes();

@@ -5,6 +5,8 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -119,6 +121,13 @@ public final class WireWriter {
     public WireWriter writeBytes(byte[] value) {
         writeCount(value.length);
         output.writeBytes(value);
+        return this;
+    }
+
+    /** Writes the count, then each element, for {@link WireReader#readList}. */
+    public <T> WireWriter writeList(Collection<T> elements, BiConsumer<WireWriter, T> element) {
+        writeCount(elements.size());
+        elements.forEach(each -> element.accept(this, each));
         return this;
     }
 

@@ -34,8 +34,7 @@ public final class CallerCodec {
         boolean isNamed = !caller.name().isEmpty();
         WireWriter writer = WireWriter.create();
         writer.writeCount(isNamed ? NAMED_MEMBER : ROLES.indexOf(caller.role())).writeString(caller.principal());
-        writer.writeCount(caller.groups().size());
-        caller.groups().forEach(writer::writeString);
+        writer.writeList(caller.groups(), WireWriter::writeString);
         return (isNamed ? writer.writeString(caller.name()) : writer).toBytes();
     }
 

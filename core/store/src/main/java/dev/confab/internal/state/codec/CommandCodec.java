@@ -80,16 +80,14 @@ final class CommandCodec {
 
     private static WireWriter writeUpdate(WireWriter writer, Command.Update update) {
         writer.writeByte(UPDATE).writeBoolean(update.onlyIfChanged());
-        writeConditions(writer, update.conditions());
-        writeOperations(writer, update.operations());
+        writer.writeList(update.conditions(), CommandCodec::writeCondition);
+        writer.writeList(update.operations(), CommandCodec::writeOperation);
         return writer;
     }
 
     private static WireWriter writeAssign(WireWriter writer, Command.Assign assign) {
-        writeConditions(writer.writeByte(ASSIGN), assign.conditions());
-        writer.writeCount(assign.assignments().size());
-        assign.assignments().forEach(assignment -> writeAssignment(writer, assignment));
-        return writer;
+        writer.writeByte(ASSIGN).writeList(assign.conditions(), CommandCodec::writeCondition);
+        return writer.writeList(assign.assignments(), CommandCodec::writeAssignment);
     }
 
     private static WireWriter writeRecover(WireWriter writer, Command.Recover recover) {
@@ -101,14 +99,14 @@ final class CommandCodec {
 
     private static WireWriter writeSchedule(WireWriter writer, Command.Schedule schedule) {
         writer.writeByte(SCHEDULE).writeVarLong(schedule.due().toEpochMilli());
-        writeConditions(writer, schedule.conditions());
-        writeOperations(writer, schedule.operations());
+        writer.writeList(schedule.conditions(), CommandCodec::writeCondition);
+        writer.writeList(schedule.operations(), CommandCodec::writeOperation);
         return writer;
     }
 
     private static WireWriter writeChecked(WireWriter writer, Command.Checked checked) {
         writer.writeByte(CHECKED).writeBoolean(checked.isForced());
-        writeConditions(writer, checked.looks());
+        writer.writeList(checked.looks(), CommandCodec::writeCondition);
         return write(writer, checked.command());
     }
 
@@ -129,7 +127,7 @@ final class CommandCodec {
     private static WireWriter writeStartRollout(WireWriter writer, Command.StartRollout start) {
         writer.writeByte(start.isFromPlan() ? START_PLANNED_ROLLOUT : startCode(start.plan()))
                 .writeString(RolloutText.of(start.plan()));
-        writeOperations(writer, start.operations());
+        writer.writeList(start.operations(), CommandCodec::writeOperation);
         return writer.writeBoolean(start.isPaused());
     }
 
@@ -302,18 +300,8 @@ final class CommandCodec {
         }
     }
 
-    private static void writeOperations(WireWriter writer, List<Operation> operations) {
-        writer.writeCount(operations.size());
-        operations.forEach(operation -> writeOperation(writer, operation));
-    }
-
     private static List<Operation> readOperations(WireReader reader) {
         return reader.readList(COUNT_MAX, () -> readOperation(reader));
-    }
-
-    private static void writeConditions(WireWriter writer, List<Condition> conditions) {
-        writer.writeCount(conditions.size());
-        conditions.forEach(condition -> writeCondition(writer, condition));
     }
 
     private static List<Condition> readConditions(WireReader reader) {

@@ -41,9 +41,7 @@ public final class CommitCodec {
         if (settings != null) {
             writeSettings(writer, settings);
         }
-        writer.writeCount(commit.changes().size());
-        commit.changes().forEach(change -> writeChange(writer, change));
-        return writer;
+        return writer.writeList(commit.changes(), CommitCodec::writeChange);
     }
 
     /** Throws {@link MalformedException} where the bytes are not a commit's. */

@@ -36,8 +36,7 @@ public final class DecisionCodec {
             writer.writeString(refused.subject());
         } else if (decision instanceof Decision.Invalid invalid) {
             writer.writeByte(INVALID).writeVarLong(invalid.revision()).writeVarLong(invalid.count());
-            writer.writeCount(invalid.violations().size());
-            invalid.violations().forEach(violation -> writeViolation(writer, violation));
+            writer.writeList(invalid.violations(), DecisionCodec::writeViolation);
         } else if (decision instanceof Decision.Denied denied) {
             writer.writeByte(DENIED).writeVarLong(denied.revision()).writeString(denied.message());
         } else if (decision instanceof Decision.Unchecked) {
