@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The file of a data directory that says whose it is: an {@link Identity} and its checksum. */
@@ -29,9 +28,8 @@ final class IdentityFile {
         }
         byte[] bytes = Files.readAllBytes(file);
         try {
-            byte[] body = Arrays.copyOf(bytes, Math.max(0, bytes.length - Integer.BYTES));
-            if (bytes.length < Integer.BYTES
-                    || ByteBuffer.wrap(bytes, body.length, Integer.BYTES).getInt() != Checksum.of(body)) {
+            byte[] body = Checksum.strip(bytes);
+            if (body == null) {
                 throw new MalformedException("its checksum does not fit");
             }
             return Identity.decode(body);
@@ -45,11 +43,6 @@ final class IdentityFile {
 
     /** Replaces it whole or not at all; durable when this returns. */
     static void write(Path directory, Identity next) throws IOException {
-        byte[] body = next.encode();
-        ByteBuffer bytes = ByteBuffer.allocate(body.length + Integer.BYTES)
-                .put(body)
-                .putInt(Checksum.of(body))
-                .flip();
-        DurableFile.replace(directory.resolve(NAME), bytes);
+        DurableFile.replace(directory.resolve(NAME), ByteBuffer.wrap(Checksum.append(next.encode())));
     }
 }

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,11 +102,7 @@ public final class VoterAddressFile {
         byte[] body = encode(addresses);
         return () -> {
             try {
-                ByteBuffer content = ByteBuffer.allocate(body.length + Integer.BYTES)
-                        .put(body)
-                        .putInt(Checksum.of(body))
-                        .flip();
-                DurableFile.replace(file, content);
+                DurableFile.replace(file, ByteBuffer.wrap(Checksum.append(body)));
             } catch (IOException e) {
                 log.debug("{} could not be written; it is tried again with the next change", file, e);
             }
@@ -122,8 +117,8 @@ public final class VoterAddressFile {
     }
 
     private static Map<PeerId, Address> decode(Path file, byte[] bytes) {
-        byte[] body = Arrays.copyOf(bytes, Math.max(0, bytes.length - Integer.BYTES));
-        if (bytes.length < Integer.BYTES || ByteBuffer.wrap(bytes).getInt(body.length) != Checksum.of(body)) {
+        byte[] body = Checksum.strip(bytes);
+        if (body == null) {
             throw new MalformedException("its checksum does not fit");
         }
         WireReader reader = WireReader.of(body);

@@ -36,13 +36,13 @@ record Manifest(long firstIndex, List<Long> segments, AcknowledgedPosition ackno
                 .putLong(acknowledgedPosition.atLeast().index());
         bytes.putLong(acknowledgedPosition.isKnown() ? 1 : 0).putLong(segments.size());
         segments.forEach(bytes::putLong);
-        disk.replace(FILE_NAME, bytes.putInt(0, checksum(bytes)).array());
+        disk.replace(FILE_NAME, bytes.putInt(0, Checksum.afterOwn(bytes)).array());
     }
 
     /** Absent where it is damaged; fails where the disk does or a later release wrote it. */
     static @Nullable Manifest read(Disk disk) throws IOException {
         ByteBuffer bytes = WholeFile.read(disk, FILE_NAME);
-        if (bytes.limit() < FIXED_BYTES || bytes.getLong(8) != MAGIC || bytes.getInt(0) != checksum(bytes)) {
+        if (bytes.limit() < FIXED_BYTES || bytes.getLong(8) != MAGIC || bytes.getInt(0) != Checksum.afterOwn(bytes)) {
             return null;
         }
         FormatVersion.require(FILE_NAME, bytes.getInt(4), VERSION);
@@ -53,9 +53,5 @@ record Manifest(long firstIndex, List<Long> segments, AcknowledgedPosition ackno
             segments.add(bytes.getLong(at));
         }
         return new Manifest(bytes.getLong(16), segments, acknowledgedPosition);
-    }
-
-    private static int checksum(ByteBuffer bytes) {
-        return Checksum.of(bytes.slice(Integer.BYTES, bytes.limit() - Integer.BYTES));
     }
 }

@@ -30,7 +30,7 @@ final class SnapshotFormat {
         ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
         head.putInt(4, VERSION).putLong(8, MAGIC).putLong(16, snapshot.index()).putLong(24, snapshot.term());
         head.putLong(32, snapshot.bytes()).putInt(40, contentChecksum);
-        return head.putInt(0, checksum(head));
+        return head.putInt(0, Checksum.afterOwn(head));
     }
 
     /** Absent where it is damaged. Reads all of it, in chunks. */
@@ -49,7 +49,7 @@ final class SnapshotFormat {
 
     /** What the head says; absent where it is damaged, fails where a later release wrote it. */
     static @Nullable Snapshot decode(ByteBuffer head, String name) {
-        if (head.limit() < HEAD_BYTES || head.getLong(8) != MAGIC || head.getInt(0) != checksum(head)) {
+        if (head.limit() < HEAD_BYTES || head.getLong(8) != MAGIC || head.getInt(0) != Checksum.afterOwn(head)) {
             return null;
         }
         FormatVersion.require(name, head.getInt(4), VERSION);
@@ -64,9 +64,5 @@ final class SnapshotFormat {
             crc.update(chunk.flip());
         }
         return (int) crc.getValue();
-    }
-
-    private static int checksum(ByteBuffer head) {
-        return Checksum.of(head.slice(Integer.BYTES, HEAD_BYTES - Integer.BYTES));
     }
 }

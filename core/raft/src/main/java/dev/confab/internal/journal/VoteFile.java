@@ -188,23 +188,19 @@ public final class VoteFile implements AutoCloseable {
         slot.putInt(4, VERSION).putLong(8, MAGIC).putLong(16, ballot.sequence).putLong(24, ballot.term);
         slot.putInt(32, ballot.isKnown ? 1 : 0).putInt(36, ballot.vote == null ? -1 : text.length);
         slot.put(TEXT, text);
-        return slot.putInt(0, checksum(slot));
+        return slot.putInt(0, Checksum.afterOwn(slot));
     }
 
     private static @Nullable Ballot read(DiskFile file, int number) throws IOException {
         ByteBuffer slot = ByteBuffer.allocate(SLOT_BYTES);
         file.read((long) number * SLOT_BYTES, slot);
-        if (slot.hasRemaining() || slot.getLong(8) != MAGIC || slot.getInt(0) != checksum(slot)) {
+        if (slot.hasRemaining() || slot.getLong(8) != MAGIC || slot.getInt(0) != Checksum.afterOwn(slot)) {
             return null;
         }
         FormatVersion.require(FILE_NAME, slot.getInt(4), VERSION);
         int length = slot.getInt(36);
         String vote = length < 0 ? null : new String(slot.array(), TEXT, length, StandardCharsets.UTF_8);
         return new Ballot(slot.getLong(16), slot.getLong(24), vote, slot.getInt(32) == 1);
-    }
-
-    private static int checksum(ByteBuffer slot) {
-        return Checksum.of(slot.slice(Integer.BYTES, SLOT_BYTES - Integer.BYTES));
     }
 
     @Override

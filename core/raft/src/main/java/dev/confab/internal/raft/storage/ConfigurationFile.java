@@ -7,7 +7,6 @@ import dev.confab.internal.journal.DiskFile;
 import io.atomix.protocols.raft.storage.system.Configuration;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -69,11 +68,7 @@ public final class ConfigurationFile {
 
     /** Durable when it returns. The first copy is never behind the second. */
     public void write(Configuration configuration) throws IOException {
-        byte[] body = RaftSerializers.STORAGE_NAMESPACE.serialize(configuration);
-        byte[] content = ByteBuffer.allocate(body.length + Integer.BYTES)
-                .put(body)
-                .putInt(Checksum.of(body))
-                .array();
+        byte[] content = Checksum.append(RaftSerializers.STORAGE_NAMESPACE.serialize(configuration));
         disk.replace(NAME, content);
         disk.replace(COPY, content);
         current = configuration;
@@ -98,11 +93,8 @@ public final class ConfigurationFile {
         try (DiskFile file = disk.open(name)) {
             ByteBuffer bytes = ByteBuffer.allocate((int) file.size());
             file.read(0, bytes);
-            byte[] body = Arrays.copyOf(bytes.array(), Math.max(0, bytes.capacity() - Integer.BYTES));
-            if (bytes.capacity() < Integer.BYTES || bytes.getInt(body.length) != Checksum.of(body)) {
-                return null;
-            }
-            if (body.length >= Long.BYTES + Integer.BYTES && bytes.getLong(0) == MAGIC) {
+            byte[] body = Checksum.strip(bytes.array());
+            if (body != null && body.length >= Long.BYTES + Integer.BYTES && bytes.getLong(0) == MAGIC) {
                 FormatVersion.require(name, bytes.getInt(Long.BYTES), FORMAT);
             }
             return body;
