@@ -76,61 +76,51 @@ public final class ReopeningLedger implements Ledger {
 
     @Override
     public CompletableFuture<List<Answer>> propose(Caller caller, byte[] items) {
-        Ledger open = current();
-        return open == null || isStopped
-                ? CompletableFuture.failedFuture(new NotLeaderException(null))
-                : open.propose(caller, items);
+        return current()
+                .filter(open -> !isStopped)
+                .map(open -> open.propose(caller, items))
+                .orElseGet(ReopeningLedger::notLeader);
     }
 
     @Override
     public CompletableFuture<State> stopWrites() {
         isStopped = true;
-        Ledger open = current();
-        return open == null ? CompletableFuture.failedFuture(new NotLeaderException(null)) : open.stopWrites();
+        return current().map(Ledger::stopWrites).orElseGet(ReopeningLedger::notLeader);
     }
 
     @Override
     public List<Denial> denials() {
-        Ledger open = current();
-        return open == null ? List.of() : open.denials();
+        return current().map(Ledger::denials).orElse(List.of());
     }
 
     @Override
     public void countDenial(MissingRight missing, Instant time) {
-        Ledger open = current();
-        if (open != null) {
-            open.countDenial(missing, time);
-        }
+        current().ifPresent(open -> open.countDenial(missing, time));
     }
 
     @Override
     public Optional<PeerId> leader() {
-        Ledger open = current();
-        return open == null ? Optional.empty() : open.leader();
+        return current().flatMap(Ledger::leader);
     }
 
     @Override
     public boolean isLeader() {
-        Ledger open = current();
-        return open != null && open.isLeader();
+        return current().filter(Ledger::isLeader).isPresent();
     }
 
     @Override
     public Optional<ConfirmedHead> confirmedHead() {
-        Ledger open = current();
-        return open == null ? Optional.empty() : open.confirmedHead();
+        return current().flatMap(Ledger::confirmedHead);
     }
 
     @Override
     public long term() {
-        Ledger open = current();
-        return open == null ? 0 : open.term();
+        return current().map(Ledger::term).orElse(0L);
     }
 
     @Override
     public CompletableFuture<Boolean> handOver(Predicate<VoterId> heirs, Duration deadline) {
-        Ledger open = current();
-        return open == null ? CompletableFuture.completedFuture(false) : open.handOver(heirs, deadline);
+        return current().map(open -> open.handOver(heirs, deadline)).orElse(CompletableFuture.completedFuture(false));
     }
 
     /** While it is closed, those that it was last open with. */
@@ -142,30 +132,22 @@ public final class ReopeningLedger implements Ledger {
 
     @Override
     public CompletableFuture<Void> refreshVoters() {
-        Ledger open = current();
-        return open == null ? CompletableFuture.completedFuture(null) : open.refreshVoters();
+        return current().map(Ledger::refreshVoters).orElse(CompletableFuture.completedFuture(null));
     }
 
     @Override
     public List<VoterId> caughtUp() {
-        Ledger open = current();
-        return open == null ? List.of() : open.caughtUp();
+        return current().map(Ledger::caughtUp).orElse(List.of());
     }
 
     @Override
     public CompletableFuture<Voters> change(VoterChange change, Duration deadline) {
-        Ledger open = current();
-        return open == null
-                ? CompletableFuture.failedFuture(new NotLeaderException(null))
-                : open.change(change, deadline);
+        return current().map(open -> open.change(change, deadline)).orElseGet(ReopeningLedger::notLeader);
     }
 
     @Override
     public void learn(Voters heard) {
-        Ledger open = current();
-        if (open != null) {
-            open.learn(heard);
-        }
+        current().ifPresent(open -> open.learn(heard));
     }
 
     @Override
@@ -181,8 +163,12 @@ public final class ReopeningLedger implements Ledger {
         }
     }
 
-    private synchronized @Nullable Ledger current() {
-        return current;
+    private synchronized Optional<Ledger> current() {
+        return Optional.ofNullable(current);
+    }
+
+    private static <T> CompletableFuture<T> notLeader() {
+        return CompletableFuture.failedFuture(new NotLeaderException(null));
     }
 
     /** Opens without a lock, for it may take long; one at a time, for the next try is asked for by the one before. */

@@ -43,11 +43,9 @@ import io.atomix.protocols.raft.protocol.TransferResponse;
 import io.atomix.protocols.raft.protocol.VoteRequest;
 import io.atomix.protocols.raft.protocol.VoteResponse;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -71,20 +69,17 @@ public final class RaftMessages extends EngineProtocol {
     private final TimeoutScale scale;
     private final Set<EngineDefect> leftOut;
     private final Function<PeerId, Optional<Address>> addresses;
-    private final Map<Local, Function<Object, CompletableFuture<?>>> handlers = new ConcurrentHashMap<>();
     private final NewestStart newestStart = new NewestStart();
     private final HeartbeatCache requests = new HeartbeatCache(RaftSerializers.PROTOCOL);
     private final HeartbeatCache answers = new HeartbeatCache(RaftSerializers.PROTOCOL);
     private volatile @Nullable GuardChain guardChain;
     private volatile boolean isOpen;
 
-    /** What only this node's own ledger asks of the engine. */
-    private enum Local {
-        OPEN_SESSION,
-        CLOSE_SESSION,
-        KEEP_ALIVE,
-        COMMAND
-    }
+    // What only this node's own ledger asks of the engine.
+    private volatile @Nullable Function<OpenSessionRequest, CompletableFuture<OpenSessionResponse>> onOpenSession;
+    private volatile @Nullable Function<CloseSessionRequest, CompletableFuture<CloseSessionResponse>> onCloseSession;
+    private volatile @Nullable Function<KeepAliveRequest, CompletableFuture<KeepAliveResponse>> onKeepAlive;
+    private volatile @Nullable Function<CommandRequest, CompletableFuture<CommandResponse>> onCommand;
 
     /** @param leftOut guards to do without: empty but in tests that look at the defect behind one */
     public RaftMessages(
@@ -151,33 +146,24 @@ public final class RaftMessages extends EngineProtocol {
                 .thenApply(answers::decode);
     }
 
-    @SuppressWarnings("unchecked") // the engine registers one handler per kind of request
-    private <Q, A> void serve(Local kind, Function<Q, CompletableFuture<A>> handler) {
-        handlers.put(kind, request -> handler.apply((Q) request));
-    }
-
-    @SuppressWarnings("unchecked") // see serve
-    private <A> CompletableFuture<A> askSelf(Local kind, Object request) {
-        Function<Object, CompletableFuture<?>> handler = handlers.get(kind);
-        return handler == null
-                ? CompletableFuture.failedFuture(new NotLeaderException(null))
-                : (CompletableFuture<A>) handler.apply(request);
+    private static <Q, A> CompletableFuture<A> askSelf(@Nullable Function<Q, CompletableFuture<A>> handler, Q request) {
+        return handler == null ? CompletableFuture.failedFuture(new NotLeaderException(null)) : handler.apply(request);
     }
 
     public CompletableFuture<OpenSessionResponse> openSession(OpenSessionRequest request) {
-        return askSelf(Local.OPEN_SESSION, request);
+        return askSelf(onOpenSession, request);
     }
 
     public CompletableFuture<CloseSessionResponse> closeSession(CloseSessionRequest request) {
-        return askSelf(Local.CLOSE_SESSION, request);
+        return askSelf(onCloseSession, request);
     }
 
     public CompletableFuture<KeepAliveResponse> keepAlive(KeepAliveRequest request) {
-        return askSelf(Local.KEEP_ALIVE, request);
+        return askSelf(onKeepAlive, request);
     }
 
     public CompletableFuture<CommandResponse> command(CommandRequest request) {
-        return askSelf(Local.COMMAND, request);
+        return askSelf(onCommand, request);
     }
 
     @Override
@@ -229,42 +215,42 @@ public final class RaftMessages extends EngineProtocol {
     @Override
     public void registerOpenSessionHandler(
             Function<OpenSessionRequest, CompletableFuture<OpenSessionResponse>> handler) {
-        serve(Local.OPEN_SESSION, handler);
+        onOpenSession = handler;
     }
 
     @Override
     public void unregisterOpenSessionHandler() {
-        handlers.remove(Local.OPEN_SESSION);
+        onOpenSession = null;
     }
 
     @Override
     public void registerCloseSessionHandler(
             Function<CloseSessionRequest, CompletableFuture<CloseSessionResponse>> handler) {
-        serve(Local.CLOSE_SESSION, handler);
+        onCloseSession = handler;
     }
 
     @Override
     public void unregisterCloseSessionHandler() {
-        handlers.remove(Local.CLOSE_SESSION);
+        onCloseSession = null;
     }
 
     @Override
     public void registerKeepAliveHandler(Function<KeepAliveRequest, CompletableFuture<KeepAliveResponse>> handler) {
-        serve(Local.KEEP_ALIVE, handler);
+        onKeepAlive = handler;
     }
 
     @Override
     public void unregisterKeepAliveHandler() {
-        handlers.remove(Local.KEEP_ALIVE);
+        onKeepAlive = null;
     }
 
     @Override
     public void registerCommandHandler(Function<CommandRequest, CompletableFuture<CommandResponse>> handler) {
-        serve(Local.COMMAND, handler);
+        onCommand = handler;
     }
 
     @Override
     public void unregisterCommandHandler() {
-        handlers.remove(Local.COMMAND);
+        onCommand = null;
     }
 }
