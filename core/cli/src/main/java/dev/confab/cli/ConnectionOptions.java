@@ -7,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -147,10 +146,7 @@ final class ConnectionOptions {
     List<Path> keyFiles(ConnectionSettings settings) {
         return !keyFiles.isEmpty()
                 ? List.copyOf(keyFiles)
-                : settings.find("key-file").stream()
-                        .flatMap(names -> Stream.of(names.strip().split("\\s*,\\s*")))
-                        .map(Path::of)
-                        .toList();
+                : settings.findAll("key-file").stream().map(Path::of).toList();
     }
 
     /** All of it, completed by the environment and a file. */

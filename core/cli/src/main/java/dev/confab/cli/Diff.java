@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
-import java.util.stream.Collectors;
 
 /**
  * What differs in one namespace. Immutable.
@@ -47,10 +46,7 @@ public record Diff(String namespace, Comparison comparison, boolean isSealed) {
 
     /** In the style of a unified diff, secrets hidden; empty if nothing differs. */
     public static String text(Collection<Diff> differences) {
-        return differences.stream()
-                .flatMap(diff -> diff.text().lines())
-                .map(line -> Escapes.line(line) + "\n")
-                .collect(Collectors.joining());
+        return Escapes.lines(differences.stream().flatMap(diff -> diff.text().lines()));
     }
 
     /** An object for each key that differs, secrets hidden. */

@@ -7,7 +7,6 @@ import dev.confab.internal.text.Escapes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -46,9 +45,7 @@ public record Report(int exitCode, String text, String complaint, Map<String, ?>
 
     /** Adds them to the complaint and the JSON, if there are any. */
     public Report withWarnings(List<String> warnings) {
-        String lines = warnings.stream()
-                .map(warning -> "warning: " + Escapes.line(warning) + "\n")
-                .collect(Collectors.joining());
+        String lines = Escapes.lines(warnings.stream().map(warning -> "warning: " + warning));
         return warnings.isEmpty() ? this : with(lines, Json.object("warnings", warnings));
     }
 

@@ -1,6 +1,8 @@
 package dev.confab.internal.text;
 
 import java.util.HexFormat;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes characters that break a line, move the cursor, reverse the text or cannot be seen as escapes: {@code \n}, or by their code. */
 public final class Escapes {
@@ -27,6 +29,11 @@ public final class Escapes {
             }
         }
         return line.toString();
+    }
+
+    /** Returns each text as by {@link #line}, followed by a line break. */
+    public static String lines(Stream<String> texts) {
+        return texts.map(text -> line(text) + "\n").collect(Collectors.joining());
     }
 
     /** As {@link #line}, with backslashes doubled, so that different texts stay different. */

@@ -8,7 +8,6 @@ import dev.confab.internal.api.message.AccessMessages.PermissionView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,11 +46,9 @@ final class AccessExplainCommand extends PermissionCommand {
                         || (!groups.equals(principal) && read.principal().startsWith(groups)))
                 .toList();
         return Report.done(
-                Stream.concat(
-                                permission.toPermission().toString().lines(),
-                                exactReads.stream().map(read -> "  besides: " + read))
-                        .map(line -> Escapes.line(line) + "\n")
-                        .collect(Collectors.joining()),
+                Escapes.lines(Stream.concat(
+                        permission.toPermission().toString().lines(),
+                        exactReads.stream().map(read -> "  besides: " + read))),
                 Json.copyOf(permission)
                         .with("principal", principal)
                         .with("exactReads", exactReads.isEmpty() ? null : exactReads)

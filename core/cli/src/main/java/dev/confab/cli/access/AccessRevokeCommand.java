@@ -13,7 +13,6 @@ import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -90,6 +89,6 @@ final class AccessRevokeCommand extends PermissionCommand {
         if (left.mode() != AccessMode.ENFORCING) {
             notes.add("grants are not enforced, so every member may still change everything but grants");
         }
-        return notes.stream().map(note -> Escapes.line(note) + "\n").collect(Collectors.joining());
+        return Escapes.lines(notes.stream());
     }
 }

@@ -13,7 +13,6 @@ import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -56,8 +55,7 @@ final class AccessWhoamiCommand extends ClusterCommand {
         boolean isVoter = cluster.member().isPresent()
                 && cluster.permission(principal, Grant.EVERYTHING).voter();
         List<Grant> grants = caller.grants();
-        String names =
-                principals.stream().map(name -> Escapes.line(name) + "\n").collect(Collectors.joining());
+        String names = Escapes.lines(principals.stream());
         String rights = isVoter
                 ? "a voter's certificate administers everything\n"
                 : GrantTexts.table(grants, caller.exactReads());

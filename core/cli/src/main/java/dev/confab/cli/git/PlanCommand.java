@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -141,9 +140,8 @@ public final class PlanCommand extends ClusterCommand {
         List<Diff> differences =
                 Diff.all(dryRun.differences()).stream().map(Preview::titled).toList();
         int keys = Diff.keys(differences) + view.reordered().size();
-        String moves = view.reordered().entrySet().stream()
-                .map(each -> Escapes.line("order of " + each.getKey() + ": " + each.getValue()) + "\n")
-                .collect(Collectors.joining());
+        String moves = Escapes.lines(
+                view.reordered().entrySet().stream().map(each -> "order of " + each.getKey() + ": " + each.getValue()));
         boolean differs = keys > 0
                 || refusal.isPresent()
                 || !plan.leftToRollouts().isEmpty()

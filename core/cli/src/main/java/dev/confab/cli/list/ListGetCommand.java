@@ -12,7 +12,6 @@ import dev.confab.sealing.PublicSealKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -41,9 +40,8 @@ final class ListGetCommand extends ClusterCommand {
         List<String> items = List.copyOf(values.values());
         boolean isEmpty = values.equals(ClientLists.flattened(name, List.of()));
         boolean isPlain = values.equals(ClientLists.flattened(name, items));
-        String text = values.entrySet().stream()
-                .map(each -> Escapes.line((isPlain ? "" : each.getKey() + "=") + each.getValue()) + "\n")
-                .collect(Collectors.joining());
+        String text = Escapes.lines(
+                values.entrySet().stream().map(each -> (isPlain ? "" : each.getKey() + "=") + each.getValue()));
         return Report.done(
                 isEmpty ? "" : text,
                 Json.object("namespace", namespace, "name", name, "values", values)

@@ -11,7 +11,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -50,11 +49,9 @@ public record RolloutNotices(String verb, List<RolloutNotice> aborted, List<Roll
 
     /** A line for each rollout. */
     public String text() {
-        return Stream.concat(
-                        aborted.stream().map(rollout -> verb + " " + name(rollout)),
-                        open.stream().map(RolloutNotices::staysOpen))
-                .map(line -> Escapes.line(line) + "\n")
-                .collect(Collectors.joining());
+        return Escapes.lines(Stream.concat(
+                aborted.stream().map(rollout -> verb + " " + name(rollout)),
+                open.stream().map(RolloutNotices::staysOpen)));
     }
 
     /** The members {@code abortedRollouts} and {@code openRollouts}, each only if there are any. */

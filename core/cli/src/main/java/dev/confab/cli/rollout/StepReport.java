@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -76,9 +75,7 @@ public record StepReport(RolloutView rollout, boolean isReached, EvidenceView ev
             String by = missing().isEmpty() ? "" : " by " + String.join(", ", missing());
             lines.add("the step is not applied yet" + by + "; see confab rollout show " + rollout.id());
         }
-        return lines.stream()
-                .map(line -> Escapes.line(Passwords.masked(line)) + "\n")
-                .collect(Collectors.joining());
+        return Escapes.lines(lines.stream().map(Passwords::masked));
     }
 
     private Map<String, Object> json() {

@@ -16,7 +16,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /** Which nodes applied or rejected a write. Each node is in exactly one of applied, rejecting, pending, silent and vanished. Immutable. */
 public record AdoptionReport(AdoptionView adoption, Collection<String> namespaces) {
@@ -98,7 +97,7 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
         } else if (exitCode() != ExitCode.DONE) {
             lines.add("the change is stored, but not all nodes have confirmed it: see confab status");
         }
-        return lines.stream().map(line -> Escapes.line(line) + "\n").collect(Collectors.joining());
+        return Escapes.lines(lines.stream());
     }
 
     private static void addNodes(List<String> lines, String words, Collection<String> nodes) {

@@ -11,7 +11,6 @@ import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** What a change would do, and what is against it. */
 public final class DryRunReport {
@@ -28,9 +27,7 @@ public final class DryRunReport {
 
     /** As the other, with what the command has found itself. The dry run of a rollout also has its plan. */
     public static Report of(DryRunView dryRun, Optional<Problem> ownRefusal) {
-        String lines = dryRun.plan().orElse(List.of()).stream()
-                .map(line -> Escapes.line(line) + "\n")
-                .collect(Collectors.joining());
+        String lines = Escapes.lines(dryRun.plan().orElse(List.of()).stream());
         List<Diff> differences = Diff.all(dryRun.differences());
         Optional<Problem> refusal = refusal(dryRun).or(() -> ownRefusal);
         Report report = new Report(

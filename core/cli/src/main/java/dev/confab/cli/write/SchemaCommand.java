@@ -71,10 +71,7 @@ public final class SchemaCommand extends ClusterCommand {
                 .map(Failure::shown)
                 .toList();
         return report.with(
-                breaches.stream()
-                        .map(breach ->
-                                "warning: a stored value breaks the schema: " + Escapes.line(breach.toString()) + "\n")
-                        .collect(Collectors.joining()),
+                Escapes.lines(breaches.stream().map(breach -> "warning: a stored value breaks the schema: " + breach)),
                 Json.object(
                         "breaches",
                         breaches.stream()

@@ -10,7 +10,6 @@ import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.Readiness;
 import dev.confab.internal.raft.Ledger;
-import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.voters.OtherMembers;
 import dev.confab.internal.voters.VoterLifecycle;
 import dev.confab.runtime.Connection;
@@ -228,9 +227,7 @@ public final class NodeHealth implements Steppable {
 
     private List<PeerId> voting() {
         Ledger own = voterLifecycle.ledger();
-        return own == null
-                ? List.of()
-                : own.voters().voting().stream().map(VoterId::node).toList();
+        return own == null ? List.of() : own.voters().votingNodes();
     }
 
     private boolean isLive() {

@@ -1,12 +1,15 @@
 package dev.confab.internal.local;
 
+import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.disk.FormatVersion;
 import dev.confab.internal.gossip.membership.FormationCodec;
+import dev.confab.internal.gossip.membership.Founder;
 import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -87,9 +90,10 @@ public record Identity(
         return new Identity(cluster, node, nonce, incarnation, founding, clusterId, epoch, true);
     }
 
-    /** The same place under another nonce: the voters of earlier epochs do not know it. */
-    public Identity withNonce(long drawn) {
-        return new Identity(cluster, node, drawn, incarnation, founding, clusterId, epoch, hasLedger);
+    /** As the only voter of a restored or recovered epoch, with a new disk mark and no ledger yet. */
+    public Identity aloneIn(UUID id, long next, Address address, long drawn) {
+        FoundingRecord record = new FoundingRecord(List.of(new Founder(node, address, drawn)));
+        return new Identity(cluster, node, drawn, incarnation, record, id, next, false);
     }
 
     byte[] encode() {

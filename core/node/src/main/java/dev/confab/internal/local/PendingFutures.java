@@ -1,9 +1,9 @@
 package dev.confab.internal.local;
 
+import dev.confab.internal.concurrent.Failures;
 import dev.confab.model.ClosedException;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +49,7 @@ public final class PendingFutures {
         if (failure == null) {
             told.complete(result);
         } else {
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : null;
-            told.completeExceptionally(cause == null ? failure : cause);
+            told.completeExceptionally(Failures.unwrap(failure));
         }
     }
 }

@@ -5,7 +5,6 @@ import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.raft.Ledger;
-import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.voters.Location;
 import dev.confab.internal.voters.PeerProgress;
@@ -97,9 +96,7 @@ public final class ClusterView {
     public List<PeerId> voters() {
         Ledger own = voterLifecycle.ledger();
         Voters known = own == null ? null : own.voters();
-        return known == null || !known.isMember(voterLifecycle.self())
-                ? List.of()
-                : known.voting().stream().map(VoterId::node).toList();
+        return known == null || !known.isMember(voterLifecycle.self()) ? List.of() : known.votingNodes();
     }
 
     /** Where the {@link #voters} are. */

@@ -3,7 +3,6 @@ package dev.confab.internal.node;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.gossip.membership.Founder;
 import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.TlsAccess;
@@ -30,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -214,14 +214,8 @@ public final class Recoverer {
                 throw new IllegalStateException("the copy at " + found.kept() + " did not get to the disk, " + kept
                         + " is there; free space in " + place + " or make it writable, then recover again");
             }
-            long nonce = random.nextLong();
-            FoundingRecord record = new FoundingRecord(List.of(new Founder(options.node(), address, nonce)));
-            directory.become(directory
-                    .identity()
-                    .withNonce(nonce)
-                    .withFounding(record)
-                    .withClusterId(copy.state().settings().clusterId())
-                    .withEpoch(found.epoch()));
+            UUID cluster = copy.state().settings().clusterId();
+            directory.become(directory.identity().aloneIn(cluster, found.epoch(), address, random.nextLong()));
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "dataDirectory " + place

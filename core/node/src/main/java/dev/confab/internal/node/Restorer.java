@@ -4,8 +4,6 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.internal.backup.BackupCatalog;
 import dev.confab.internal.backup.BackupLocation;
 import dev.confab.internal.backup.RestoredPermissions;
-import dev.confab.internal.gossip.membership.Founder;
-import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.gossip.transport.TlsAccess;
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.history.BackupFile;
@@ -144,13 +142,7 @@ public final class Restorer {
         Address address = options.advertise() != null
                 ? options.advertise()
                 : options.listen() != null ? options.listen() : UNKNOWN;
-        FoundingRecord record = new FoundingRecord(List.of(new Founder(options.node(), address, nonce)));
-        directory.become(directory
-                .identity()
-                .withNonce(nonce)
-                .withFounding(record)
-                .withClusterId(state.settings().clusterId())
-                .withEpoch(epoch));
+        directory.become(directory.identity().aloneIn(state.settings().clusterId(), epoch, address, nonce));
         Restored restored = new Restored(epoch, state.head(), backup.oldest());
         RecoveryResults.attach(restored, state, List.of(), RestoredPermissions.describe(state));
         log.info("[{}] restored a backup: {}", options.node(), restored.describe());

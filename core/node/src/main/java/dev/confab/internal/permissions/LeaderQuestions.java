@@ -12,7 +12,6 @@ import dev.confab.internal.gossip.wire.UnknownMessageException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.raft.Ledger;
-import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.access.MissingRight;
 import dev.confab.internal.voters.NodeContext;
@@ -116,9 +115,7 @@ final class LeaderQuestions {
             case OBJECTIONS ->
                 optionsSurvey
                         .ask(
-                                own.voters().voting().stream()
-                                        .map(VoterId::node)
-                                        .toList(),
+                                own.voters().votingNodes(),
                                 answer -> "has " + new String(answer, UTF_8),
                                 failure -> "did not answer ("
                                         + Failures.unwrap(failure).getMessage() + ")")

@@ -23,10 +23,8 @@ final class CatchUpTimer {
 
     /** Takes note of who is on the way. */
     void look(Voters voters, Collection<VoterId> caughtUp, long nowNanos) {
-        List<VoterId> coming = voters.seats().stream()
-                .filter(seat -> !seat.isVoting() && !caughtUp.contains(seat.id()))
-                .map(Voters.Seat::id)
-                .toList();
+        List<VoterId> coming =
+                voters.learners().filter(id -> !caughtUp.contains(id)).toList();
         sinceNanos.keySet().retainAll(coming);
         coming.forEach(id -> sinceNanos.putIfAbsent(id, nowNanos));
     }

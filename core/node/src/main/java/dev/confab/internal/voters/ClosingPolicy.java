@@ -2,14 +2,12 @@ package dev.confab.internal.voters;
 
 import dev.confab.internal.raft.VoterChange;
 import dev.confab.internal.raft.VoterId;
-import dev.confab.internal.raft.Voters;
 import dev.confab.internal.voters.VoterPolicy.Peer;
 import dev.confab.internal.voters.VoterPolicy.Situation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Takes the place of {@link VoterPolicy} while members of the group are closing for good. Like that, it decides one step from the present
@@ -53,7 +51,8 @@ record ClosingPolicy(
         if (!now.voters().isConfirmed()) {
             return new Step.Wait();
         }
-        Optional<VoterId> unfit = learners(now).filter(id -> isUnfit(now, id)).findFirst();
+        Optional<VoterId> unfit =
+                now.voters().learners().filter(id -> isUnfit(now, id)).findFirst();
         if (unfit.isPresent()) {
             return remove(unfit.get());
         }
@@ -64,7 +63,7 @@ record ClosingPolicy(
     }
 
     private Step replace(Situation now) {
-        List<VoterId> going = others(now)
+        List<VoterId> going = VoterPolicy.otherVoters(now)
                 .filter(id -> isDead(now, id) || isLeaving(now, id))
                 .sorted(Comparator.comparing((VoterId id) -> !isDead(now, id))
                         .thenComparing(id -> !urgent.contains(id)))
@@ -75,13 +74,14 @@ record ClosingPolicy(
         if (needsNoSuccessor && removal.isPresent()) {
             return removal.get();
         }
-        Optional<VoterId> ready = learners(now).filter(now.caughtUp()::contains).findFirst();
+        Optional<VoterId> ready =
+                now.voters().learners().filter(now.caughtUp()::contains).findFirst();
         if (ready.isPresent()) {
             boolean isAnyDead = going.stream().anyMatch(id -> isDead(now, id));
             return isAnyDead ? remove(going.get(0)) : new Step.Change(new VoterChange.Promote(ready.get()));
         }
         Optional<Step> addition = successor(now, Set.copyOf(going)).map(id -> new Step.Change(new VoterChange.Add(id)));
-        long learning = learners(now).count();
+        long learning = now.voters().learners().count();
         if (learning == 0) {
             return addition.or(() -> removal).orElseGet(Step.None::new);
         }
@@ -93,7 +93,7 @@ record ClosingPolicy(
     /** A voter that stays. If the leader's time is running out, a closing voter that has more will do. */
     private Optional<VoterId> nextLeader(Situation now) {
         boolean isUrgent = urgent.contains(now.self());
-        return others(now)
+        return VoterPolicy.otherVoters(now)
                 .filter(id -> !isDead(now, id) && (!isLeaving(now, id) || (isUrgent && notUrgent.contains(id))))
                 .flatMap(id -> now.peer(id).stream())
                 .min(Comparator.comparing((Peer peer) -> isLeaving(now, peer.id()))
@@ -135,14 +135,6 @@ record ClosingPolicy(
 
     private static boolean hasCandidates(Situation now, VoterId id) {
         return now.inRollouts().contains(id.node());
-    }
-
-    private static Stream<VoterId> others(Situation now) {
-        return now.voters().voting().stream().filter(id -> !id.equals(now.self()));
-    }
-
-    private static Stream<VoterId> learners(Situation now) {
-        return now.voters().seats().stream().filter(seat -> !seat.isVoting()).map(Voters.Seat::id);
     }
 
     private static Step remove(VoterId id) {

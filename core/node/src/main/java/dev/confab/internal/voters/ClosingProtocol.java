@@ -4,6 +4,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.voters.FinalLeave.Answer;
+import dev.confab.internal.write.Callers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +105,7 @@ final class ClosingProtocol implements FinalLeave.Host {
     }
 
     private static Answer ofFailure(Throwable failure) {
-        return VoterSurvey.isOlderRelease(failure) ? Answer.OLDER_RELEASE : Answer.NOT_LEADER;
+        return Callers.isOlderRelease(failure) ? Answer.OLDER_RELEASE : Answer.NOT_LEADER;
     }
 
     private Answer answer(VoterId closing, boolean isUrgent) {

@@ -9,7 +9,6 @@ import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.raft.Answer;
 import dev.confab.internal.raft.Ledger;
-import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
@@ -17,6 +16,7 @@ import dev.confab.internal.state.Request;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.write.BatchFactory;
+import dev.confab.internal.write.Callers;
 import dev.confab.internal.write.Requester;
 import dev.confab.model.NoQuorumException;
 import dev.confab.model.RequestId;
@@ -134,13 +134,12 @@ public final class RulesUpgrade {
         }
         long term = own.term();
         return voterProtocol.whileVotersStay(own, () -> {
-            List<PeerId> voters =
-                    own.voters().voting().stream().map(VoterId::node).toList();
+            List<PeerId> voters = own.voters().votingNodes();
             return rulesSurvey
                     .ask(
                             voters,
                             answer -> SupportedRules.read(WireReader.of(answer)).version(),
-                            failure -> VoterSurvey.isOlderRelease(failure) ? Rules.FIRST : NO_ANSWER)
+                            failure -> Callers.isOlderRelease(failure) ? Rules.FIRST : NO_ANSWER)
                     .thenAccept(newest -> requireSupport(version, newest))
                     .thenComposeAsync(
                             all -> own.term() == term ? propose(own, version, cause) : leaderChanged(),

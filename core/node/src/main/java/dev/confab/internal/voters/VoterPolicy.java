@@ -245,9 +245,8 @@ record VoterPolicy(int target, Duration patience, boolean mayTakeHolders) {
 
     /** Who waits for a vote already: the one that an operator wants first, then one that could take it at once. */
     private static Optional<VoterId> newcomer(Situation now) {
-        return now.voters().seats().stream()
-                .filter(seat -> !seat.isVoting())
-                .map(Voters.Seat::id)
+        return now.voters()
+                .learners()
                 .min(Comparator.comparing((VoterId id) -> !now.wanted().contains(id))
                         .thenComparing(id -> !now.caughtUp().contains(id))
                         .thenComparing(Comparator.naturalOrder()));

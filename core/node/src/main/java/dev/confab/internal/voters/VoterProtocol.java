@@ -25,6 +25,7 @@ import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.text.ReleasedText;
+import dev.confab.internal.write.Callers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -207,8 +208,7 @@ public final class VoterProtocol implements Steppable {
         Ledger own = voterLifecycle.ledger();
         return own == null
                 ? Rules.FIRST
-                : peerProgress.commonRules(own.voters().voting().stream()
-                        .map(VoterId::node)
+                : peerProgress.commonRules(own.voters().votingNodes().stream()
                         .filter(node -> !node.equals(voterLifecycle.self().node()))
                         .toList());
     }
@@ -410,7 +410,7 @@ public final class VoterProtocol implements Steppable {
         @Override
         public CompletableFuture<Boolean> mayHaveDirectory(VoterId id, Duration atMost) {
             return hasDirectory(id, atMost)
-                    .exceptionallyCompose(failure -> VoterSurvey.isOlderRelease(failure)
+                    .exceptionallyCompose(failure -> Callers.isOlderRelease(failure)
                             ? CompletableFuture.completedFuture(true)
                             : CompletableFuture.failedFuture(failure));
         }

@@ -271,8 +271,7 @@ final class VoterReconciler {
 
     private boolean isNeededByRollout(Voters voters, PeerId voter) {
         Set<PeerId> atRisk = inRollouts.get();
-        List<PeerId> others = voters.voting().stream()
-                .map(VoterId::node)
+        List<PeerId> others = voters.votingNodes().stream()
                 .filter(node -> !node.equals(voter))
                 .toList();
         return 2 * others.stream().filter(atRisk::contains).count() >= others.size();
@@ -429,10 +428,7 @@ final class VoterReconciler {
 
     /** Nothing to do, or a newcomer to wait for, which may have been started again since it was invited. */
     private void rest(Voters voters, long nowNanos) {
-        Optional<VoterId> newcomer = voters.seats().stream()
-                .filter(seat -> !seat.isVoting())
-                .map(Voters.Seat::id)
-                .findFirst();
+        Optional<VoterId> newcomer = voters.learners().findFirst();
         if (newcomer.isEmpty()) {
             waiting.endReleases();
         } else if (nextInviteNanos == Long.MIN_VALUE || nowNanos - nextInviteNanos >= 0) {

@@ -2,10 +2,8 @@ package dev.confab.internal.voters;
 
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.transport.Transport;
-import dev.confab.internal.gossip.transport.TransportException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.raft.VotersCodec;
@@ -57,12 +55,6 @@ public record VoterSurvey(Gossip gossip, Transport transport, String subject) {
                         .max(LATEST_LAST)
                         .map(VoterSurvey::names)
                         .orElse(List.of()));
-    }
-
-    /** Whether a request failed because the release of the peer does not know it. */
-    static boolean isOlderRelease(Throwable failure) {
-        return Failures.unwrap(failure) instanceof TransportException refused
-                && refused.kind() == TransportException.Kind.NO_HANDLER;
     }
 
     private static <K, T> CompletableFuture<Map<K, T>> all(List<K> nodes, Function<K, CompletableFuture<T>> ask) {

@@ -1,5 +1,6 @@
 package dev.confab.internal.raft;
 
+import dev.confab.gossip.wire.PeerId;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.cluster.impl.DefaultRaftMember;
 import io.atomix.protocols.raft.storage.system.Configuration;
@@ -7,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Who is in the group: those who vote, and those who get the log without a vote. Of two, the one with the higher (term, index)
@@ -68,6 +70,16 @@ public record Voters(long term, long index, List<Seat> seats, boolean isConfirme
     /** Those who vote. */
     public List<VoterId> voting() {
         return seats.stream().filter(Seat::isVoting).map(Seat::id).toList();
+    }
+
+    /** The names of those that vote, sorted. */
+    public List<PeerId> votingNodes() {
+        return voting().stream().map(VoterId::node).toList();
+    }
+
+    /** The members that copy the log without a vote, sorted. */
+    public Stream<VoterId> learners() {
+        return seats.stream().filter(seat -> !seat.isVoting()).map(Seat::id);
     }
 
     public boolean isMember(VoterId id) {
