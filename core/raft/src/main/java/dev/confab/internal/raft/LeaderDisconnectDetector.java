@@ -15,28 +15,15 @@ import java.util.random.RandomGenerator;
  * The short way to an election: the connection to the leader broke, which a dead process shows at once and a slow one never.
  * A follower waits two heartbeats, each follower a little more or less; if the leader is heard meanwhile it was the link,
  * else it polls the others. Those agree only if they have missed the leader for a heartbeat as well. Confined to the engine's thread.
+ *
+ * @param link opens a connection to that voter, if there is none
  */
-public final class LeaderDisconnectDetector {
-
-    private final RaftContext context;
-    private final RaftGuards raftGuards;
-    private final Consumer<MemberId> link;
-    private final LongSupplier nanoTime;
-    private final RandomGenerator random;
-
-    /** @param link opens a connection to that voter, if there is none */
-    public LeaderDisconnectDetector(
-            RaftContext context,
-            RaftGuards raftGuards,
-            Consumer<MemberId> link,
-            LongSupplier nanoTime,
-            RandomGenerator random) {
-        this.context = context;
-        this.raftGuards = raftGuards;
-        this.link = link;
-        this.nanoTime = nanoTime;
-        this.random = random;
-    }
+public record LeaderDisconnectDetector(
+        RaftContext context,
+        RaftGuards raftGuards,
+        Consumer<MemberId> link,
+        LongSupplier nanoTime,
+        RandomGenerator random) {
 
     /** A follower answers its leader on the leader's connection; only one of its own tells it that the leader is gone. */
     public void onTick() {

@@ -18,13 +18,7 @@ import io.atomix.protocols.raft.storage.system.Configuration;
  * waits for nobody. A transfer of leadership is not asked for by the engine's message either: one that fails leaves its leader
  * refusing every command ({@code LeaderRole.onTransfer:461}); see {@link LeadershipTransfer}.
  */
-final class NoChangeUnasked implements RaftGuard {
-
-    private final EngineState engine;
-
-    NoChangeUnasked(EngineState engine) {
-        this.engine = engine;
-    }
+record NoChangeUnasked(EngineState engine) implements RaftGuard {
 
     @Override
     public GuardDecision hear(MemberId from, RaftRequest request) {

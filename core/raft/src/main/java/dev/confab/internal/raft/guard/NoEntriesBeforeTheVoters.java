@@ -10,13 +10,7 @@ import io.atomix.protocols.raft.protocol.RaftRequest;
  * brought it, or it could be elected with older ones. A leader tells a newcomer first anyway; one whose record of the voters
  * was lost on its disk is told again, when the leader sees that it takes nothing ({@link ShortBackOff}).
  */
-final class NoEntriesBeforeTheVoters implements RaftGuard {
-
-    private final EngineState engine;
-
-    NoEntriesBeforeTheVoters(EngineState engine) {
-        this.engine = engine;
-    }
+record NoEntriesBeforeTheVoters(EngineState engine) implements RaftGuard {
 
     @Override
     public GuardDecision hear(MemberId from, RaftRequest request) {

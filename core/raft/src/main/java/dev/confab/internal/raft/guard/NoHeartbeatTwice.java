@@ -16,13 +16,7 @@ import java.util.concurrent.CompletableFuture;
  * <p>Only the engine's linearizable queries wait for a round ({@code LeaderRole:817}), and none is ever sent. A leader steps down by
  * the times of the answers, which stay true; {@link QuorumContact} keeps its own. Confined to the engine's thread.
  */
-final class NoHeartbeatTwice implements RaftGuard {
-
-    private final RaftContext context;
-
-    NoHeartbeatTwice(RaftContext context) {
-        this.context = context;
-    }
+record NoHeartbeatTwice(RaftContext context) implements RaftGuard {
 
     /** With each request, since the engine resets the time when it begins to lead or the member's type changes. */
     @Override

@@ -18,13 +18,7 @@ import io.atomix.protocols.raft.protocol.RaftResponse;
  * very beginning, or where a snapshot covers what comes before. A gap is answered as an error, which the leader repeats with
  * pauses; it would repeat a failed append at once, for ever.
  */
-final class NoLateFrameCutsTheLog implements RaftGuard {
-
-    private final EngineState engine;
-
-    NoLateFrameCutsTheLog(EngineState engine) {
-        this.engine = engine;
-    }
+record NoLateFrameCutsTheLog(EngineState engine) implements RaftGuard {
 
     @Override
     public GuardDecision hear(MemberId from, RaftRequest request) {

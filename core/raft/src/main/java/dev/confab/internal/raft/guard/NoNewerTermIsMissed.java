@@ -16,15 +16,7 @@ import java.util.concurrent.CompletableFuture;
  * until the next election. It asks with a poll, which voters of every release answer with their term, whatever log position it names.
  * Confined to the engine's thread.
  */
-final class NoNewerTermIsMissed implements RaftGuard {
-
-    private final RaftContext context;
-    private final EngineState engine;
-
-    NoNewerTermIsMissed(RaftContext context, EngineState engine) {
-        this.context = context;
-        this.engine = engine;
-    }
+record NoNewerTermIsMissed(RaftContext context, EngineState engine) implements RaftGuard {
 
     @Override
     public void said(MemberId to, RaftRequest request, CompletableFuture<RaftResponse> answer) {

@@ -19,13 +19,7 @@ import io.atomix.protocols.raft.protocol.RaftResponse;
  * reconfiguration (Schultz, Dardik, Tripakis 2021). What the engine holds counts as well as what is written: a change that was
  * begun in a leader's last moment is held and written nowhere. Only two foundings that differ are two groups, which nobody here can decide.
  */
-final class NoOlderConfiguration implements RaftGuard {
-
-    private final EngineState engine;
-
-    NoOlderConfiguration(EngineState engine) {
-        this.engine = engine;
-    }
+record NoOlderConfiguration(EngineState engine) implements RaftGuard {
 
     @Override
     public GuardDecision hear(MemberId from, RaftRequest request) {

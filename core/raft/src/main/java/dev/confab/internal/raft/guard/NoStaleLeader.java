@@ -12,13 +12,7 @@ import io.atomix.protocols.raft.protocol.RaftRequest;
  * Configure or an Install and stays leader in it ({@code InactiveRole.onConfigure:73}, {@code PassiveRole.onInstall:474}): two
  * leaders in one term. A Configure is what a new leader sends first ({@code LeaderAppender:184}).
  */
-final class NoStaleLeader implements RaftGuard {
-
-    private final EngineState engine;
-
-    NoStaleLeader(EngineState engine) {
-        this.engine = engine;
-    }
+record NoStaleLeader(EngineState engine) implements RaftGuard {
 
     @Override
     public GuardDecision hear(MemberId from, RaftRequest request) {

@@ -14,15 +14,7 @@ import io.atomix.protocols.raft.protocol.RaftRequest;
  * log is empty above a snapshot names the snapshot, or this guard would leave a group leaderless for ever ({@code
  * CandidateRole.voteRequest}).
  */
-final class NoVoteForOneWhoKnowsLess implements RaftGuard {
-
-    private final EngineState engine;
-    private final AcknowledgedPositionStore positionStore;
-
-    NoVoteForOneWhoKnowsLess(EngineState engine, AcknowledgedPositionStore positionStore) {
-        this.engine = engine;
-        this.positionStore = positionStore;
-    }
+record NoVoteForOneWhoKnowsLess(EngineState engine, AcknowledgedPositionStore positionStore) implements RaftGuard {
 
     @Override
     public GuardDecision hear(MemberId from, RaftRequest request) {

@@ -10,13 +10,7 @@ import io.atomix.protocols.raft.protocol.RaftRequest;
  * RaftClusterContext.commit:555}): the first message of the next leader would bring a poisoned voter back, to acknowledge and
  * to vote.
  */
-final class PoisonedStaysSilent implements RaftGuard {
-
-    private final EngineState engine;
-
-    PoisonedStaysSilent(EngineState engine) {
-        this.engine = engine;
-    }
+record PoisonedStaysSilent(EngineState engine) implements RaftGuard {
 
     @Override
     public GuardDecision hear(MemberId from, RaftRequest request) {

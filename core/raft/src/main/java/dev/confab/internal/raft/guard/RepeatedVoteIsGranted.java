@@ -8,13 +8,7 @@ import io.atomix.protocols.raft.protocol.VoteRequest;
  * Says yes again to whom this node voted for in that term, whose first answer may be lost. The engine compares references,
  * which are never the same after the network, and says no ({@code ActiveRole.handleVote:168}).
  */
-final class RepeatedVoteIsGranted implements RaftGuard {
-
-    private final EngineState engine;
-
-    RepeatedVoteIsGranted(EngineState engine) {
-        this.engine = engine;
-    }
+record RepeatedVoteIsGranted(EngineState engine) implements RaftGuard {
 
     @Override
     public GuardDecision hear(MemberId from, RaftRequest request) {

@@ -12,18 +12,9 @@ import java.util.concurrent.CompletableFuture;
  * that is committed, and whatever was committed before is below that. A commit index of an older term would not do: a new
  * leader does not know yet how far its predecessor had come.
  */
-final class UnknownPositionIsSettledByALeader implements RaftGuard {
-
-    private final EngineState engine;
-    private final AcknowledgedPositionStore positionStore;
-    private final CommitNoFurtherThanMatched matching;
-
-    UnknownPositionIsSettledByALeader(
-            EngineState engine, AcknowledgedPositionStore positionStore, CommitNoFurtherThanMatched matching) {
-        this.engine = engine;
-        this.positionStore = positionStore;
-        this.matching = matching;
-    }
+record UnknownPositionIsSettledByALeader(
+        EngineState engine, AcknowledgedPositionStore positionStore, CommitNoFurtherThanMatched matching)
+        implements RaftGuard {
 
     @Override
     public CompletableFuture<RaftResponse> answer(RaftRequest asked, RaftResponse answer) {

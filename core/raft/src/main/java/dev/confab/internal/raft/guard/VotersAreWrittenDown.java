@@ -16,13 +16,7 @@ import java.util.concurrent.CompletableFuture;
  * <p>A leader that changes a member's part changes it in its present configuration first and makes the next one in a later step
  * ({@code LeaderRole.onReconfigure}); what is sent in between would be two sets under one index, and is not sent.
  */
-final class VotersAreWrittenDown implements RaftGuard {
-
-    private final EngineState engine;
-
-    VotersAreWrittenDown(EngineState engine) {
-        this.engine = engine;
-    }
+record VotersAreWrittenDown(EngineState engine) implements RaftGuard {
 
     @Override
     public CompletableFuture<RaftResponse> answer(RaftRequest asked, RaftResponse answer) {

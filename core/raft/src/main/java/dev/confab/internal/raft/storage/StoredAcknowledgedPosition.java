@@ -6,19 +6,8 @@ import dev.confab.internal.journal.Position;
 import dev.confab.internal.journal.VoteFile;
 
 /** The word of a voter as its files keep it: how far it acknowledged, and that it knows for whom it voted. Confined to the engine's thread. */
-final class StoredAcknowledgedPosition implements AcknowledgedPositionStore {
-
-    private final Journal journal;
-    private final VoteFile votes;
-    private final RaftSnapshots snapshots;
-    private final DiskGuard disk;
-
-    StoredAcknowledgedPosition(Journal journal, VoteFile votes, RaftSnapshots snapshots, DiskGuard disk) {
-        this.journal = journal;
-        this.votes = votes;
-        this.snapshots = snapshots;
-        this.disk = disk;
-    }
+record StoredAcknowledgedPosition(Journal journal, VoteFile votes, RaftSnapshots snapshots, DiskGuard disk)
+        implements AcknowledgedPositionStore {
 
     @Override
     public AcknowledgedPosition acknowledgedPosition() {
