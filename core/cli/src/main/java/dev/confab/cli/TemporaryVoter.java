@@ -16,7 +16,7 @@ import java.util.function.Function;
  * checks everything again. The cluster changes only when that node starts as a voter; if the command is killed after that, its vote is lost
  * like any other, and it can be run again.
  */
-final class TemporaryVoter {
+record TemporaryVoter(ConfabCommand program, Recovery recovery, CopyOptions copies) {
 
     /** The label by which two recoveries find each other. Must equal {@code RecoverySurvey.RECOVERING}. */
     private static final String RECOVERING = "recovering";
@@ -26,16 +26,6 @@ final class TemporaryVoter {
     private static final String NOBODY_ALIVE =
             ". If no node has survived, there is nothing to recover from: new nodes with"
                     + " founders and backups begin with the newest backup by themselves, or see confab restore";
-
-    private final ConfabCommand program;
-    private final Recovery recovery;
-    private final CopyOptions copies;
-
-    TemporaryVoter(ConfabCommand program, Recovery recovery, CopyOptions copies) {
-        this.program = program;
-        this.recovery = recovery;
-        this.copies = copies;
-    }
 
     /** Returns what a recovery would keep. */
     Recovered preview() {

@@ -12,21 +12,13 @@ import java.util.function.LongSupplier;
  * Checks what members claim about each other against what connections prove, so that no member takes another one out for good by its name
  * or by forged gossip. Objects to nothing if this node believes every member. Thread-safe.
  */
-final class VoterProtection {
+record VoterProtection(GossipMessenger messenger, LongSupplier wallMillis) {
 
     /**
      * How far an incarnation may be ahead of the wall clock, by which incarnations begin. Under a fixed limit a record at that limit could
      * never be refuted; this one rises by one each millisecond.
      */
     static final Duration INCARNATION_LEAD_MAX = Duration.ofDays(1_000 * 365L);
-
-    private final GossipMessenger messenger;
-    private final LongSupplier wallMillis;
-
-    VoterProtection(GossipMessenger messenger, LongSupplier wallMillis) {
-        this.messenger = messenger;
-        this.wallMillis = wallMillis;
-    }
 
     /** Whether that record may go into the member table. */
     boolean isCredible(Member record) {

@@ -6,19 +6,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Refuses requests that name this page by a foreign host name: a web page that somebody reads on this machine could point its own name
  * at loopback, and read what is here. No web page can do that with an IP address.
+ *
+ * @param own the host that the page is configured with
  */
-final class HostCheck {
+record HostCheck(String own) {
 
     private static final Pattern PORT = Pattern.compile(":\\d*$");
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
     private static final Pattern IPV6 = Pattern.compile("\\[[0-9A-Fa-f:.]+(%[\\w.-]+)?]");
-
-    private final String own;
-
-    /** @param own the host that the page is configured with */
-    HostCheck(String own) {
-        this.own = own;
-    }
 
     /** @param header null if there is none, as no browser does it */
     boolean accepts(@Nullable String header) {

@@ -11,20 +11,13 @@ import org.jspecify.annotations.Nullable;
  * only asks: nobody waits for it, and one compaction too many, or two leaders that ask for different ones, do no harm, for a floor
  * never goes back. Without a quorum nothing comes of it, and each node drops what is far beyond its own bounds by itself.
  * Confined to the node loop.
+ *
+ * @param overdue what this node's history wants to be rid of; asked at each tick, so it must not block
  */
-public final class Compactor {
+public record Compactor(Supplier<Optional<Command.Compact>> overdue, BackgroundProposer proposals) {
 
     /** Why, as it stands in the audit. */
     static final String REASON = "the history is past its bounds";
-
-    private final Supplier<Optional<Command.Compact>> overdue;
-    private final BackgroundProposer proposals;
-
-    /** @param overdue what this node's history wants to be rid of; asked at each tick, so it must not block */
-    public Compactor(Supplier<Optional<Command.Compact>> overdue, BackgroundProposer proposals) {
-        this.overdue = overdue;
-        this.proposals = proposals;
-    }
 
     /** @param own this node's ledger; null where it has none, or none that counts */
     void onTick(@Nullable Ledger own) {

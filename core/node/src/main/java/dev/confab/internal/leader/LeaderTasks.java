@@ -8,28 +8,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a node does for its cluster by itself while its own ledger leads: says how new the view is, proposes the first commit, and what
  * is scheduled or to be compacted. Confined to the node loop.
+ *
+ * @param ledger null on a node that has none
  */
-public final class LeaderTasks implements Steppable {
-
-    private final CommitPublisher commitPublisher;
-    private final FirstCommitProposer firstCommit;
-    private final TickProposer tickProposer;
-    private final Compactor compactor;
-    private final Supplier<@Nullable Ledger> ledger;
-
-    /** @param ledger null on a node that has none */
-    public LeaderTasks(
-            CommitPublisher commitPublisher,
-            FirstCommitProposer firstCommit,
-            TickProposer tickProposer,
-            Compactor compactor,
-            Supplier<@Nullable Ledger> ledger) {
-        this.commitPublisher = commitPublisher;
-        this.firstCommit = firstCommit;
-        this.tickProposer = tickProposer;
-        this.compactor = compactor;
-        this.ledger = ledger;
-    }
+public record LeaderTasks(
+        CommitPublisher commitPublisher,
+        FirstCommitProposer firstCommit,
+        TickProposer tickProposer,
+        Compactor compactor,
+        Supplier<@Nullable Ledger> ledger)
+        implements Steppable {
 
     @Override
     public void onTick() {

@@ -22,23 +22,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Connects a {@link Continuation} with a pod's disk, its peers and its vote. Thread-safe. */
-final class ContinuationHost implements Continuation.Host {
+record ContinuationHost(
+        NodeContext context, LocalState local, VoterLifecycle voting, ContinuationCheck peers, DataDirectory directory)
+        implements Continuation.Host {
 
     private static final Duration TASK_MAX = Duration.ofMinutes(1);
-
-    private final NodeContext context;
-    private final LocalState local;
-    private final VoterLifecycle voting;
-    private final ContinuationCheck peers;
-    private final DataDirectory directory;
-
-    ContinuationHost(NodeContext context, LocalState local, VoterLifecycle voting, ContinuationCheck peers) {
-        this.context = context;
-        this.local = local;
-        this.voting = voting;
-        this.peers = peers;
-        this.directory = Objects.requireNonNull(context.directory());
-    }
 
     @Override
     public boolean needsLeader() {

@@ -21,45 +21,27 @@ import dev.confab.internal.watch.ListenerRegistry;
 import dev.confab.runtime.PeerEvent;
 import java.util.function.Supplier;
 
-/** Who on this node hears of what the gossip has to tell. Called on the node loop. */
-final class GossipEvents implements GossipListener {
+/**
+ * Who on this node hears of what the gossip has to tell. Called on the node loop.
+ *
+ * @param voterLifecycle is there when the gossip is opened, and not before
+ */
+record GossipEvents(
+        NodeOptions options,
+        ListenerRegistry<PeerEvent> watches,
+        PeerProgress peerProgress,
+        ConnectionMonitor connection,
+        PeerRejections peerRejections,
+        Readiness readiness,
+        Supplier<VoterLifecycle> voterLifecycle,
+        Runnable wakeLoop)
+        implements GossipListener {
 
     private static final Log log = Log.of(GossipEvents.class);
 
     private static final String ADVICE_FOR_PODS =
             "; they never merge and their values may differ. Choose the one to keep, export what you need from the other, then"
                     + " delete all its pods at once; status() of a pod names the voters of its cluster";
-
-    private final PeerId self;
-    private final boolean isReplaceable;
-    private final ListenerRegistry<PeerEvent> watches;
-    private final PeerProgress peerProgress;
-    private final ConnectionMonitor connection;
-    private final PeerRejections peerRejections;
-    private final Readiness readiness;
-    private final Supplier<VoterLifecycle> voterLifecycle;
-    private final Runnable wakeLoop;
-
-    /** @param voterLifecycle is there when the gossip is opened, and not before */
-    GossipEvents(
-            NodeOptions options,
-            ListenerRegistry<PeerEvent> watches,
-            PeerProgress peerProgress,
-            ConnectionMonitor connection,
-            PeerRejections peerRejections,
-            Readiness readiness,
-            Supplier<VoterLifecycle> voterLifecycle,
-            Runnable wakeLoop) {
-        this.self = options.node();
-        this.isReplaceable = options.isReplaceable();
-        this.watches = watches;
-        this.peerProgress = peerProgress;
-        this.connection = connection;
-        this.peerRejections = peerRejections;
-        this.readiness = readiness;
-        this.voterLifecycle = voterLifecycle;
-        this.wakeLoop = wakeLoop;
-    }
 
     @Override
     public void onFormation(FormationOutcome outcome) {
@@ -90,7 +72,7 @@ final class GossipEvents implements GossipListener {
         log.error(
                 "[{}] the history of {} at {} contradicts this node's at {}; nothing was merged. Compare the heads of"
                         + " the voters and replace the copy that differs from their majority",
-                self,
+                options.node(),
                 peer,
                 theirs,
                 ours);
@@ -105,7 +87,7 @@ final class GossipEvents implements GossipListener {
 
     @Override
     public void onRefused(Address by, String reason) {
-        if (!isReplaceable || !ReleasedText.TWO_CLUSTERS.isIn(reason)) {
+        if (!options.isReplaceable() || !ReleasedText.TWO_CLUSTERS.isIn(reason)) {
             peerRejections.heard(reason);
             return;
         }
@@ -125,7 +107,7 @@ final class GossipEvents implements GossipListener {
                 .standing()
                 .filter(last -> last.endsWith(ADVICE_FOR_PODS))
                 .isEmpty()) {
-            log.error("[{}] {}", self, problem);
+            log.error("[{}] {}", options.node(), problem);
         }
         peerRejections.heard(problem);
     }

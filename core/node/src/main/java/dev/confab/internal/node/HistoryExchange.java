@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** How nodes ask each other for what was before their own histories: any node any other that it believes, for the hash chain does not cover the values that a commit replaced. Thread-safe. */
-final class HistoryExchange implements PeerHistories {
+record HistoryExchange(Gossip gossip, Transport transport, Random random) implements PeerHistories {
 
     /** How many nodes are named at a time. */
     static final int SOME = 5;
@@ -29,16 +29,6 @@ final class HistoryExchange implements PeerHistories {
 
     private static final String SUBJECT = "history.earlier";
     private static final Duration DEADLINE = Duration.ofSeconds(10);
-
-    private final Gossip gossip;
-    private final Transport transport;
-    private final Random random;
-
-    private HistoryExchange(Gossip gossip, Transport transport, Random random) {
-        this.gossip = gossip;
-        this.transport = transport;
-        this.random = random;
-    }
 
     /** Lets that history answer others, and ask them. */
     static void open(History history, Gossip gossip, Transport transport, Random random) {

@@ -6,7 +6,6 @@ import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.Readiness;
-import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.State;
 import dev.confab.internal.voters.NodeContext;
@@ -24,8 +23,16 @@ import java.util.function.Supplier;
  * are not yet a configuration: a node without any waits until it is as new as the cluster was when it came. A leader can tell
  * how new that is; where none answers, it is the newest head that a peer told of, voter or not. With {@code founders}, {@link
  * PodReadiness} decides instead. Thread-safe.
+ *
+ * @param peers the heads that the other nodes told of
  */
-final class InitialSync {
+record InitialSync(
+        NodeOptions options,
+        LocalState local,
+        Writer writer,
+        NodeThreads threads,
+        Readiness readiness,
+        Supplier<Collection<Head>> peers) {
 
     static final String ALL_COMMITTED = "all that was committed before it came";
 
@@ -37,36 +44,11 @@ final class InitialSync {
 
     private static final Duration CATCH_UP_MAX = Duration.ofSeconds(10);
 
-    private final NodeOptions options;
-    private final LocalState local;
-    private final Replica replica;
-    private final Writer writer;
-    private final NodeThreads threads;
-    private final Readiness readiness;
-    private final Supplier<Collection<Head>> peers;
-
     /** Finds out when a node is ready. */
     interface Check {
 
         /** Returns at once; the result goes to the node's {@link Readiness}. */
         void begin();
-    }
-
-    /** @param peers the heads that the other nodes told of */
-    InitialSync(
-            NodeOptions options,
-            LocalState local,
-            Writer writer,
-            NodeThreads threads,
-            Readiness readiness,
-            Supplier<Collection<Head>> peers) {
-        this.options = options;
-        this.local = local;
-        this.replica = local.replica();
-        this.writer = writer;
-        this.threads = threads;
-        this.readiness = readiness;
-        this.peers = peers;
     }
 
     /** Returns the check that fits the node's options. */
@@ -86,10 +68,10 @@ final class InitialSync {
     }
 
     void begin() {
-        if (replica.state().revision() > 0) {
+        if (local.replica().state().revision() > 0) {
             readiness.ready();
         } else {
-            replica.reached(1).whenComplete((state, failure) -> {
+            local.replica().reached(1).whenComplete((state, failure) -> {
                 if (failure == null) {
                     askLeader();
                 } else {
@@ -112,7 +94,7 @@ final class InitialSync {
     }
 
     private long newestOfPeers() {
-        Head own = replica.state().head();
+        Head own = local.replica().state().head();
         return peers.get().stream()
                 .filter(own::isBehind)
                 .max(Comparator.comparing(Head::epoch).thenComparing(Head::revision))
@@ -122,7 +104,7 @@ final class InitialSync {
 
     /** On the loop, so that what is read switches between two commits. */
     private void catchUp(long revision) {
-        CompletableFuture<State> reached = replica.reached(revision);
+        CompletableFuture<State> reached = local.replica().reached(revision);
         SerialExecutor.Timer timer = threads.later(CATCH_UP_MAX, () -> reached.cancel(false));
         reached.whenComplete((state, failure) -> {
             timer.cancel();

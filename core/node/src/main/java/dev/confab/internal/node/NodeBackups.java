@@ -28,6 +28,7 @@ import dev.confab.internal.write.BackupNotices;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
@@ -83,7 +84,10 @@ final class NodeBackups {
                 () -> isLeader.getAsBoolean() && !isBeginningEpoch(),
                 () -> Lineage.first(clusterId())));
         this.continuation = ofPod.map(present -> new Continuation(
-                present, context.replica(), new ContinuationHost(context, local, voting, peers), random));
+                present,
+                context.replica(),
+                new ContinuationHost(context, local, voting, peers, Objects.requireNonNull(context.directory())),
+                random));
         this.floor = ofPod.map(BackupFloor::new);
         backups.ifPresent(this::connect);
         context.route().reportBackups(this::state);

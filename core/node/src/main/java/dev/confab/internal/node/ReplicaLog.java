@@ -21,15 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The replica as the broadcast sees it: commits as opaque entries, the state as a snapshot. Confined to the node loop. */
-public final class ReplicaLog implements EntryLog {
-
-    private final Replica replica;
-    private final ClusterBinding clusterBinding;
-
-    public ReplicaLog(Replica replica, ClusterBinding clusterBinding) {
-        this.replica = replica;
-        this.clusterBinding = clusterBinding;
-    }
+public record ReplicaLog(Replica replica, ClusterBinding clusterBinding) implements EntryLog {
 
     @Override
     public Head head() {

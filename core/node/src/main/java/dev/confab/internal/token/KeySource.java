@@ -25,20 +25,12 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Reads the key set of an issuer from its file or its address. Thread-safe. */
-final class KeySource {
+record KeySource(TokenIssuer issuer, LongSupplier nanoTime) {
 
     static final int BYTES_MAX = 1024 * 1024;
 
     /** How long a server may be silent, and how long it may take for the body. */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-    private final TokenIssuer issuer;
-    private final LongSupplier nanoTime;
-
-    KeySource(TokenIssuer issuer, LongSupplier nanoTime) {
-        this.issuer = issuer;
-        this.nanoTime = nanoTime;
-    }
 
     static boolean isFile(TokenIssuer issuer) {
         return !"https".equalsIgnoreCase(issuer.keys().getScheme());

@@ -21,15 +21,7 @@ import java.util.concurrent.CompletableFuture;
  * are no commands. So it proposes an empty {@code ChangeLimits} in the caller's name, which needs the same right: the voters then order the check
  * with revocations, and observe and audit it like any write. Thread-safe.
  */
-final class AdminCheck {
-
-    private final NodeContext context;
-    private final Random random;
-
-    AdminCheck(NodeContext context, Random random) {
-        this.context = context;
-        this.random = random;
-    }
+record AdminCheck(NodeContext context, Random random) {
 
     /** Returns a future that fails with a {@code PermissionDeniedException} or {@code InvalidTokenException} if the caller may not. */
     CompletableFuture<Void> require(Ledger own, String certificate, BearerToken token, Cause cause) {

@@ -24,21 +24,13 @@ import java.util.stream.Stream;
  * The nodes that an operator has promoted or demoted, which {@link VoterSpread} leaves alone. They are in the replicated state, so that
  * every later leader knows them. Confined to the node loop.
  */
-final class PinnedVoters {
+record PinnedVoters(NodeContext context, Random random) {
 
     /** How many are remembered; the oldest are forgotten first. */
     static final int NODES_MAX = 64;
 
     private static final String PROMOTE = "promote";
     private static final String DEMOTE = "demote";
-
-    private final NodeContext context;
-    private final Random random;
-
-    PinnedVoters(NodeContext context, Random random) {
-        this.context = context;
-        this.random = random;
-    }
 
     /** The nodes that were last promoted, and those that were last demoted. Immutable. */
     record Pins(Map<String, String> requestByNode) {

@@ -8,15 +8,7 @@ import java.util.Optional;
  * Tells whether this node's release is too old for the cluster's {@link Rules}. Such a node reads and follows, and must not vote: it would
  * decide otherwise than the others. Thread-safe.
  */
-final class ReleaseCheck {
-
-    private final Replica replica;
-    private final PeerProgress peerProgress;
-
-    ReleaseCheck(Replica replica, PeerProgress peerProgress) {
-        this.replica = replica;
-        this.peerProgress = peerProgress;
-    }
+record ReleaseCheck(Replica replica, PeerProgress peerProgress) {
 
     boolean isOutdated() {
         return !Rules.areKnown(version());

@@ -16,26 +16,12 @@ import java.util.function.Supplier;
  * What operators ask of the voters: other voters, another leader, newer rules. Waits until it is known who leads, and asks that node.
  * Thread-safe.
  */
-public final class VoterAdmin {
-
-    private final String author;
-    private final Writer writer;
-    private final VoterChangeRequests changes;
-    private final RulesUpgrade rulesUpgrade;
-    private final PendingFutures pendingFutures;
-
-    public VoterAdmin(
-            String author,
-            Writer writer,
-            VoterChangeRequests changes,
-            RulesUpgrade rulesUpgrade,
-            PendingFutures pendingFutures) {
-        this.author = author;
-        this.writer = writer;
-        this.changes = changes;
-        this.rulesUpgrade = rulesUpgrade;
-        this.pendingFutures = pendingFutures;
-    }
+public record VoterAdmin(
+        String author,
+        Writer writer,
+        VoterChangeRequests changes,
+        RulesUpgrade rulesUpgrade,
+        PendingFutures pendingFutures) {
 
     /** Makes that node a voter. */
     public CompletableFuture<Void> promote(PeerId node, Requester by, Duration deadline) {

@@ -8,19 +8,7 @@ import java.util.List;
  * Offers entries to the log, keeps those that came before their turn, and hands to {@link ForwardQueue} what the log has verified:
  * an entry that does not follow is not passed on by anybody. Confined to the node loop.
  */
-final class EntryReceiver {
-
-    private final EntryLog log;
-    private final PeerHeads heads;
-    private final EarlyEntries early;
-    private final ForwardQueue forwardQueue;
-
-    EntryReceiver(EntryLog log, PeerHeads heads, EarlyEntries early, ForwardQueue forwardQueue) {
-        this.log = log;
-        this.heads = heads;
-        this.early = early;
-        this.forwardQueue = forwardQueue;
-    }
+record EntryReceiver(EntryLog log, PeerHeads heads, EarlyEntries early, ForwardQueue forwardQueue) {
 
     /** How far the log has come. */
     Head head() {

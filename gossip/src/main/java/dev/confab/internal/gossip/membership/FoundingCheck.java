@@ -9,15 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What stands between the answers of the seeds and a founding, in words an operator can act on. Immutable. */
-final class FoundingCheck {
-
-    private final Founder self;
-    private final List<String> seedTexts;
-
-    FoundingCheck(Founder self, List<String> seedTexts) {
-        this.self = self;
-        this.seedTexts = seedTexts;
-    }
+record FoundingCheck(Founder self, List<String> seedTexts) {
 
     /** Silent seeds, other lists, wrong or doubled names; empty if all answers are valid. */
     List<String> problems(List<SeedProbe> seedProbes) {
