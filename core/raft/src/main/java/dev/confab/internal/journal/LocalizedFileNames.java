@@ -1,12 +1,11 @@
 package dev.confab.internal.journal;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -89,14 +88,10 @@ final class LocalizedFileNames {
     }
 
     private static @Nullable SegmentHeader header(Path file) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(SegmentHeader.BYTES);
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            int count = 0;
-            while (bytes.hasRemaining() && count >= 0) {
-                count = channel.read(bytes);
-            }
+        try (InputStream in = Files.newInputStream(file)) {
+            ByteBuffer bytes = ByteBuffer.wrap(in.readNBytes(SegmentHeader.BYTES));
+            return SegmentHeader.decode(bytes, file.getFileName().toString());
         }
-        return SegmentHeader.decode(bytes.flip(), file.getFileName().toString());
     }
 
     /** After a file of that name came or went: its second name goes with it. Where the file system has no links, there is none. */

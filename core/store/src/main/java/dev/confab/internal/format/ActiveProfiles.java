@@ -50,12 +50,8 @@ final class ActiveProfiles {
     }
 
     private static Map<String, Scalar> aboutProfiles(Map<String, Scalar> document) {
-        Map<String, Scalar> said = new LinkedHashMap<>();
-        document.forEach((key, value) -> {
-            if (SpringKeys.isAboutProfiles(key)) {
-                said.put(key, value);
-            }
-        });
+        Map<String, Scalar> said = new LinkedHashMap<>(document);
+        said.keySet().removeIf(key -> !SpringKeys.isAboutProfiles(key));
         return said;
     }
 

@@ -1,6 +1,7 @@
 package dev.confab.internal.validation;
 
 import dev.confab.internal.text.SecretNames;
+import java.util.Arrays;
 
 /**
  * What a JSON value is not, and where. Immutable.
@@ -27,12 +28,7 @@ public record JsonFault(String expected, String at, String keyword, String came)
 
     /** Whether a name on the way to it looks like a secret's. */
     public boolean isSecret() {
-        for (String name : at.split("/", -1)) {
-            if (SecretNames.isSecret(name)) {
-                return true;
-            }
-        }
-        return false;
+        return Arrays.stream(at.split("/", -1)).anyMatch(SecretNames::isSecret);
     }
 
     /** What is expected, where, and by which keyword of the document that has that name. */

@@ -5,6 +5,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.MembershipMessage.Sketch;
 import dev.confab.internal.gossip.wire.StableHash;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -130,11 +131,7 @@ final class MemberTable {
     }
 
     Sketch sketch() {
-        List<Long> parts = new ArrayList<>(hashes.length);
-        for (long part : hashes) {
-            parts.add(part);
-        }
-        return new Sketch(parts);
+        return new Sketch(Arrays.stream(hashes).boxed().toList());
     }
 
     /** The numbers of the parts that differ from those. */

@@ -12,6 +12,7 @@ import java.security.interfaces.ECKey;
 import java.security.interfaces.RSAKey;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -101,10 +102,7 @@ final class PrivateKeys {
 
     /** Encodes a DER element. */
     private static byte[] element(int tag, byte[]... parts) {
-        int length = 0;
-        for (byte[] part : parts) {
-            length += part.length;
-        }
+        int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
         int lengthBytes = length < 0x80 ? 0 : (Integer.BYTES - (Integer.numberOfLeadingZeros(length) / Byte.SIZE));
         ByteBuffer out = ByteBuffer.allocate(2 + lengthBytes + length);
         out.put((byte) tag).put((byte) (lengthBytes == 0 ? length : (0x80 | lengthBytes)));
