@@ -90,7 +90,10 @@ public record Identity(
         return new Identity(cluster, node, nonce, incarnation, founding, clusterId, epoch, true);
     }
 
-    /** As the only voter of a restored or recovered epoch, with a new disk mark and no ledger yet. */
+    /**
+     * As the only voter of a restored or recovered epoch, with no ledger yet and a new disk mark, which the voters of
+     * earlier epochs do not know.
+     */
     public Identity aloneIn(UUID id, long next, Address address, long drawn) {
         FoundingRecord record = new FoundingRecord(List.of(new Founder(node, address, drawn)));
         return new Identity(cluster, node, drawn, incarnation, record, id, next, false);
