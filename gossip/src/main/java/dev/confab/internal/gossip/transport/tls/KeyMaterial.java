@@ -13,8 +13,9 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
 
-/** A node's private key, its certificate chain and the authorities that it trusts, as one reading of the files found them. Immutable. */
+/** A node's private key, its certificate chain and the authorities that it trusts, as one reading of the files found them. Thread-safe. */
 public final class KeyMaterial {
 
     private static final String PROTOCOL = "TLSv1.3";
@@ -22,17 +23,16 @@ public final class KeyMaterial {
     private final PrivateKey key;
     private final List<X509Certificate> chain;
     private final String name;
-    private final boolean isPair;
     private final Expiry expiry;
     private final Authorities authorities;
     private final SSLContext context;
+    private volatile @Nullable Boolean isPair;
 
     /** Takes a chain that begins with the node's own certificate. */
     KeyMaterial(PrivateKey key, List<X509Certificate> chain, List<X509Certificate> authorities) {
         this.key = key;
         this.chain = List.copyOf(chain);
         this.name = CertificateNames.of(chain.get(0));
-        this.isPair = PrivateKeys.belongsTo(key, chain.get(0));
         this.expiry = new Expiry(chain, authorities);
         try {
             this.authorities = new Authorities(authorities);
@@ -94,7 +94,20 @@ public final class KeyMaterial {
 
     /** Why no peer accepts the certificate at that time. The text follows the word "certificate". */
     Optional<String> fault(Instant now) {
-        return isPair
+        checkPair();
+        return knownFault(now);
+    }
+
+    /** Finds out whether the key belongs to the certificate. That takes a signature, for which a start need not wait. */
+    void checkPair() {
+        if (isPair == null) {
+            isPair = PrivateKeys.belongsTo(key, certificate());
+        }
+    }
+
+    /** As {@link #fault}, but without {@link #checkPair}. */
+    Optional<String> knownFault(Instant now) {
+        return !Boolean.FALSE.equals(isPair)
                 ? CertificateText.outOfDate(certificate(), now)
                 : Optional.of(CertificateText.name(certificate()) + " does not match the private key, or Java cannot"
                         + " sign with that key");

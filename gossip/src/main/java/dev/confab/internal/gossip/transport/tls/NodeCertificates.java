@@ -69,7 +69,7 @@ public final class NodeCertificates implements AutoCloseable {
         Instant now = clock.instant();
         String where = (isRenewable ? " (no restart is needed): " : " and restart the node: ") + files;
         List<String> problems = new ArrayList<>();
-        material.fault(now)
+        material.knownFault(now)
                 .map(fault -> fault + ", so peers refuse new connections; replace the files")
                 .or(() -> material.expiry().certificateWarning(now).map(warning -> warning + "; renew it"))
                 .ifPresent(text -> problems.add("this node's TLS certificate " + text + where));
@@ -87,6 +87,7 @@ public final class NodeCertificates implements AutoCloseable {
         try {
             while (true) {
                 TimeUnit.NANOSECONDS.sleep(CHECK_INTERVAL.toNanos());
+                current().checkPair();
                 check();
             }
         } catch (InterruptedException e) {
