@@ -26,6 +26,9 @@ enum Row {
             "the Spring example joins with TLS, from its launch until it accepts traffic, s",
             atMost(1, BASELINE)),
     SPRING_ADDED(Group.SPRING, "what Confab adds to that, s", atMost(0.6, BASELINE)),
+    SPRING_ALONE(Group.SPRING, "the example without Confab, with an archive of its classes, s"),
+    SPRING_TRAINED(Group.SPRING, "the example joins, with the archive of a run without a cluster, s"),
+    SPRING_JOINED(Group.SPRING, "the same with the archive of a real join, s"),
     VOTER_RESTART(Group.FAILOVER, "a voter restarts from its disk after `kill -9`, s", atMost(1, BASELINE)),
     FIRST_PUT(
             Group.FIRST,
@@ -53,7 +56,7 @@ enum Row {
     STOP(Group.FAILOVER, "next write after `kill -STOP` of the leader, s", atMost(1, BASELINE));
 
     private static final String NO_DISK = "Has no disk, so a restart is a join.";
-    private static final String NO_TLS = "Supports TLS, but this command sets it up for Confab only.";
+    private static final String NO_TLS = "Supports TLS, but this command sets it up only for Confab and etcd.";
 
     private final Group group;
     private final String what;
@@ -102,9 +105,8 @@ enum Row {
                 };
             case ETCD ->
                 switch (this) {
-                    case JOIN, JOIN_SHARED -> "A client that reads all keys.";
-                    case JOIN_TLS, RESTART_TLS -> NO_TLS;
-                    case RESTART -> NO_DISK;
+                    case JOIN, JOIN_SHARED, JOIN_TLS -> "A client that reads all keys.";
+                    case RESTART, RESTART_TLS -> NO_DISK;
                     case PUT, RATE, FIRST_PUT, TENTH_PUT, EARLY_PROPAGATION, WARM_PROPAGATION ->
                         "Includes gRPC between jetcd and its server; the others run in the caller's JVM.";
                     case FOLLOWER_TIME, SILENT_FOLLOWER ->

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /** The application of {@code examples/spring}, extracted as in an image. Confined to the main thread. */
@@ -32,7 +33,7 @@ final class SpringExample {
             extract(jar, home);
         }
         this.workspace = workspace;
-        classPath.add(home.resolve("classes"));
+        classPath.add(home.resolve("application.jar"));
         Peers.jars(home.resolve("lib")).stream()
                 .filter(each -> !Peers.isConfab(each))
                 .forEach(classPath::add);
@@ -47,36 +48,81 @@ final class SpringExample {
                         home.resolve(packed.getPath("BOOT-INF").relativize(file).toString()));
             }
         }
+        // An archive takes classes only from jars.
+        ToolProvider.findFirst("jar")
+                .orElseThrow()
+                .run(System.out, System.err, "cf", home + "/application.jar", "-C", home + "/classes", ".");
     }
 
     /** Starts it without Confab's own jars but with their dependencies, and returns the seconds until it accepts traffic. */
     double startAlone() throws IOException, InterruptedException {
-        return start(List.of(), List.of());
+        return start(List.of(), List.of(), List.of());
     }
 
     /** Starts it as a new follower of that cluster, and returns the seconds until it accepts traffic. */
     double join(Cluster cluster, Path certificates) throws IOException, InterruptedException {
-        String address = Ports.freeAddress();
-        String node = address.replace(':', '-');
-        return start(
-                workspace.classPath(cluster.contender()).stream()
-                        .filter(Peers::isConfab)
-                        .toList(),
-                List.of(
-                        "--confab.cluster=bench",
-                        "--confab.namespace=bench/shop/orders",
-                        "--confab.node=" + node,
-                        "--confab.listen=" + address,
-                        "--confab.seeds=" + cluster.seeds(),
-                        "--confab.data-directory=" + workspace.directory(node),
-                        "--confab.tls.key-store=" + certificates.resolve("member.p12"),
-                        "--confab.tls.trust-store=" + certificates.resolve("trusted.p12"),
-                        "--confab.tls.key-store-password=benchmark",
-                        "--confab.tls.trust-store-password=benchmark"));
+        return start(jarsOf(cluster), List.of(), joining(cluster, certificates));
     }
 
-    private double start(List<Path> moreJars, List<String> properties) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
+    /** As the others, with the archive for that row, which the first call makes: an AOT cache from JDK 25 on. */
+    double startWithArchive(Row row, Cluster cluster, Path certificates) throws IOException, InterruptedException {
+        boolean isCache = Runtime.version().feature() >= 25;
+        boolean isAlone = row == Row.SPRING_ALONE;
+        List<Path> jars = isAlone ? List.of() : jarsOf(cluster);
+        Path archive = workspace.directory(cluster.contender() + "-" + row + ".jsa");
+        if (!Files.exists(archive)) {
+            List<String> properties = new ArrayList<>();
+            if (row == Row.SPRING_JOINED) {
+                properties.addAll(joining(cluster, certificates));
+                properties.add("--confab.in-memory=false");
+            }
+            String output = (isCache ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + archive;
+            launch(jars, List.of(output, "-Dspring.context.exit=onRefresh"), properties)
+                    .awaitExit();
+        }
+        List<String> options = isCache
+                ? List.of("-XX:AOTMode=on", "-XX:AOTCache=" + archive)
+                : List.of("-Xshare:on", "-XX:SharedArchiveFile=" + archive);
+        return start(jars, options, isAlone ? List.of() : joining(cluster, certificates));
+    }
+
+    private List<Path> jarsOf(Cluster cluster) {
+        return workspace.classPath(cluster.contender()).stream()
+                .filter(Peers::isConfab)
+                .toList();
+    }
+
+    private List<String> joining(Cluster cluster, Path certificates) {
+        String address = Ports.freeAddress();
+        String node = address.replace(':', '-');
+        return List.of(
+                "--confab.cluster=bench",
+                "--confab.namespace=bench/shop/orders",
+                "--confab.node=" + node,
+                "--confab.listen=" + address,
+                "--confab.seeds=" + cluster.seeds(),
+                "--confab.data-directory=" + workspace.directory(node),
+                "--confab.tls.key-store=" + certificates.resolve("member.p12"),
+                "--confab.tls.trust-store=" + certificates.resolve("trusted.p12"),
+                "--confab.tls.key-store-password=benchmark",
+                "--confab.tls.trust-store-password=benchmark");
+    }
+
+    private double start(List<Path> moreJars, List<String> options, List<String> properties)
+            throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
+        MemberProcess process = launch(moreJars, options, properties);
+        process.answer();
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        process.signal("TERM");
+        process.awaitExit();
+        return seconds;
+    }
+
+    private MemberProcess launch(List<Path> moreJars, List<String> options, List<String> properties)
+            throws IOException {
+        List<String> command = new ArrayList<>(options);
+        command.addAll(List.of(
                 MAIN,
                 "--server.address=127.0.0.1",
                 "--server.port=0",
@@ -84,16 +130,10 @@ final class SpringExample {
                 // Turns that line of the log into an answer.
                 "--logging.pattern.console=%replace(%m){'.*ACCEPTING_TRAFFIC.*','= ready'}%n"));
         command.addAll(properties);
-        long startNanos = System.nanoTime();
-        MemberProcess process = workspace.start(
+        return workspace.start(
                 Stream.concat(classPath.stream(), moreJars.stream())
                         .sorted(Comparator.comparing(Path::getFileName))
                         .toList(),
                 command);
-        process.answer();
-        double seconds = (System.nanoTime() - startNanos) / 1e9;
-        process.signal("TERM");
-        process.awaitExit();
-        return seconds;
     }
 }

@@ -13,6 +13,9 @@ import java.util.Map;
 /** A follower joins three voters that have 1,000 keys, each from a commit of its own. Then it leaves, and starts again with its disk. */
 final class Starts {
 
+    /** A voter's first handshakes run in cold code, and would take one of the follower's two cores. */
+    private static final int WARM_UP_JOINS = 3;
+
     private Starts() {}
 
     static void measure(Bench bench, Map<Contender, Cluster> clusters) throws InterruptedException {
@@ -34,22 +37,35 @@ final class Starts {
             double seconds = example.join(cluster, certificates(bench.workspace()));
             bench.table().add(Row.SPRING, cluster.contender(), seconds);
             bench.table().add(Row.SPRING_ADDED, cluster.contender(), seconds - example.startAlone());
+            for (Row row : List.of(Row.SPRING_ALONE, Row.SPRING_TRAINED, Row.SPRING_JOINED)) {
+                bench.table()
+                        .add(
+                                row,
+                                cluster.contender(),
+                                example.startWithArchive(row, cluster, certificates(bench.workspace())));
+            }
         });
         clusters.values().forEach(Cluster::close);
     }
 
     private static Map<Contender, Cluster> startWithTls(Bench bench, Group group) throws InterruptedException {
         Map<Contender, Cluster> clusters = new EnumMap<>(Contender.class);
-        for (Contender confab : bench.workspace().contenders().stream()
-                .filter(Contender::isConfab)
+        for (Contender each : bench.workspace().contenders().stream()
+                .filter(one -> one.isConfab() || (one == Contender.ETCD && group == Group.START))
                 .toList()) {
-            bench.attempt(group, confab, contender -> {
+            bench.attempt(group, each, contender -> {
                 List<String> certificates =
                         List.of(certificates(bench.workspace()).toString());
                 clusters.put(contender, new Cluster(bench.workspace(), contender, Cluster.VOTERS, certificates));
             });
         }
-        bench.once(group, clusters, Cluster::startFilled);
+        bench.once(group, clusters, cluster -> {
+            cluster.startFilled();
+            for (int i = 0; i < (bench.size().runs() > 1 ? WARM_UP_JOINS : 0); i++) {
+                cluster.join(Ports.freeAddress());
+                cluster.follower().leave();
+            }
+        });
         return clusters;
     }
 
@@ -80,7 +96,8 @@ final class Starts {
             throws GeneralSecurityException, IOException, InterruptedException {
         Path directory = workspace.directory("certificates");
         if (!Files.exists(directory)) {
-            new SelfSigned(Files.createDirectory(directory)).add("member", "-keyalg EC -groupname secp256r1");
+            new SelfSigned(Files.createDirectory(directory))
+                    .add("member", "-keyalg EC -groupname secp256r1 -ext san=ip:127.0.0.1");
         }
         return directory;
     }

@@ -67,6 +67,9 @@ final class Table {
                 List<String> cells = contenders.stream()
                         .map(each -> figure(new Cell(row, each)) + mark(row, each))
                         .toList();
+                if (row.targets().isEmpty()) {
+                    text.append("| " + row.what() + " | " + cells(cells) + " | - | - | - |\n");
+                }
                 for (Target target : row.targets()) {
                     text.append("| " + row.what() + " | " + cells(cells) + " | " + verdict(row, target) + " |\n");
                 }

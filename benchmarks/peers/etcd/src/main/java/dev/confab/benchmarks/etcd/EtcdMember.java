@@ -7,6 +7,7 @@ import dev.confab.benchmarks.member.Member;
 import dev.confab.benchmarks.member.Setup;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.KV;
 import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.Watch;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -38,35 +40,43 @@ public final class EtcdMember implements Member {
     private final Client client;
     private final KV store;
 
-    private EtcdMember(Setup setup) throws IOException, InterruptedException {
+    private EtcdMember(Setup setup) throws GeneralSecurityException, IOException, InterruptedException {
         if (setup.voters().contains(setup.address())) {
             startServer(setup);
-            endpoints.add(url(clientPort(setup.address())));
+            endpoints.add(clientUrl(setup, setup.address()));
         } else {
-            setup.voters().forEach(voter -> endpoints.add(url(clientPort(voter))));
+            setup.voters().forEach(voter -> endpoints.add(clientUrl(setup, voter)));
         }
-        client = Client.builder().endpoints(endpoints.toArray(String[]::new)).build();
+        ClientBuilder builder = Client.builder().endpoints(endpoints.toArray(String[]::new));
+        if (setup.certificates() != null) {
+            new Certificates(setup.certificates()).addTo(builder, Setup.HOST);
+        }
+        client = builder.build();
         store = client.getKVClient();
     }
 
-    public static void main(String[] arguments) throws IOException, InterruptedException {
+    public static void main(String[] arguments) throws GeneralSecurityException, IOException, InterruptedException {
         new Commands(System.nanoTime(), new EtcdMember(Setup.parse(arguments))).serve();
     }
 
-    private static void startServer(Setup setup) throws IOException, InterruptedException {
+    private static void startServer(Setup setup) throws GeneralSecurityException, IOException, InterruptedException {
         StringJoiner cluster = new StringJoiner(",");
         setup.voters().forEach(voter -> cluster.add(Setup.name(voter) + "=" + url(Setup.port(voter))));
         String peerUrl = url(Setup.port(setup.address()));
         int clientPort = clientPort(setup.address());
-        Process server = new ProcessBuilder(
-                        "etcd",
-                        "--name=" + setup.name(),
-                        "--data-dir=" + setup.directory(),
-                        "--initial-cluster=" + cluster,
-                        "--listen-peer-urls=" + peerUrl,
-                        "--initial-advertise-peer-urls=" + peerUrl,
-                        "--listen-client-urls=" + url(clientPort),
-                        "--advertise-client-urls=" + url(clientPort))
+        List<String> command = new ArrayList<>(List.of(
+                "etcd",
+                "--name=" + setup.name(),
+                "--data-dir=" + setup.directory(),
+                "--initial-cluster=" + cluster,
+                "--listen-peer-urls=" + peerUrl,
+                "--initial-advertise-peer-urls=" + peerUrl,
+                "--listen-client-urls=" + clientUrl(setup, setup.address()),
+                "--advertise-client-urls=" + clientUrl(setup, setup.address())));
+        if (setup.certificates() != null) {
+            command.addAll(new Certificates(setup.certificates()).serverFlags(setup.name()));
+        }
+        Process server = new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
@@ -90,6 +100,10 @@ public final class EtcdMember implements Member {
 
     private static int clientPort(String address) {
         return Setup.port(address) + 1;
+    }
+
+    private static String clientUrl(Setup setup, String address) {
+        return (setup.certificates() == null ? "http://" : "https://") + Setup.HOST + ":" + clientPort(address);
     }
 
     private static String url(int port) {

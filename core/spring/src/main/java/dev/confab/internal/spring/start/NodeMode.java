@@ -28,8 +28,7 @@ public enum NodeMode {
         if (isProcessingAheadOfTime()) {
             return isTest ? IN_MEMORY : EMPTY;
         }
-        boolean isTraining = isOnRefresh(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME);
-        boolean isInMemory = properties.bind("confab.in-memory", Boolean.class).orElse(isTest || isTraining);
+        boolean isInMemory = properties.bind("confab.in-memory", Boolean.class).orElse(isTest || isTraining());
         if (isOnRefresh(DefaultLifecycleProcessor.CHECKPOINT_PROPERTY_NAME)) {
             checkCheckpoint(isInMemory);
         }
@@ -38,6 +37,11 @@ public enum NodeMode {
 
     public static boolean isProcessingAheadOfTime() {
         return Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING);
+    }
+
+    /** Whether this run makes an archive for class data sharing, or an AOT cache. */
+    static boolean isTraining() {
+        return isOnRefresh(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME);
     }
 
     private static void checkCheckpoint(boolean isInMemory) {

@@ -84,6 +84,9 @@ public final class RunningNode {
             return hold(mode, inherited, environment, () -> {}, () -> {});
         }
         LOG.info("the node of this application is in memory and joins no cluster");
+        if (NodeMode.isTraining()) {
+            TrainingClasses.load();
+        }
         Confab confab = mode == NodeMode.EMPTY ? Confab.startInMemory() : InMemoryNodes.start(environment);
         RunningNode node = hold(mode, confab, environment, () -> {}, confab::close);
         if (!confab.namespaces().isEmpty() && node.properties.getPropertyNames().length == 0) {
