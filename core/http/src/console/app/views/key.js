@@ -31,7 +31,8 @@ export function KeyEditor({ edit, isTyped, onChange, onClose }) {
             action: 'Add to the draft',
             isTyped,
             onClose,
-            onSubmit: () => addToDraft(edit, [{ key: entry?.key ?? key.trim(), value: edit.isEscaped ? text.split('${').join('$${') : text }]),
+            onSubmit: () =>
+                addToDraft(edit, [{ key: entry?.key ?? key.trim(), value: edit.isEscaped ? text.split('${').join('$${') : text }]),
         },
         !entry && field('Key', { required: true, value: key, onInput: (event) => onChange({ ...edit, key: event.currentTarget.value }) }),
         valueArea('Value', text, (typed) => onChange({ ...edit, text: typed }), { rows: 4, required: whole === undefined }),
@@ -39,7 +40,11 @@ export function KeyEditor({ edit, isTyped, onChange, onClose }) {
             h(
                 'label',
                 null,
-                h('input', { type: 'checkbox', checked: edit.isEscaped, onChange: () => onChange({ ...edit, isEscaped: !edit.isEscaped }) }),
+                h('input', {
+                    type: 'checkbox',
+                    checked: edit.isEscaped,
+                    onChange: () => onChange({ ...edit, isEscaped: !edit.isEscaped }),
+                }),
                 'It has no placeholder: store each ${ as $${',
             ),
         muted(entry?.rule),

@@ -1,12 +1,18 @@
 package dev.confab.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
 import dev.confab.model.ImportMode;
+import dev.confab.spring.Live;
+import dev.confab.spring.PropertiesChangedEvent;
 import dev.confab.spring.SourceValues;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -14,11 +20,15 @@ import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
@@ -60,6 +70,30 @@ final class SpringExamplesTest {
         }
     }
 
+    @ConfigurationProperties("pool")
+    record Pool(@DefaultValue("1") int size) {}
+
+    /** Acts on a change. */
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @EnableConfigurationProperties(Pool.class)
+    static class Workers {
+
+        final ThreadPoolExecutor executor = new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
+        final Live<Pool> pool;
+
+        Workers(Live<Pool> pool) {
+            this.pool = pool;
+        }
+
+        @EventListener
+        void onChange(PropertiesChangedEvent event) {
+            if (event.hasChanged("pool")) {
+                executor.setMaximumPoolSize(pool.get().size());
+            }
+        }
+    }
+
     /** Reads a key through a placeholder. */
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
@@ -88,6 +122,22 @@ final class SpringExamplesTest {
                             .bindOrCreate("greeting", Greeting.class)
                             .text())
                     .isEqualTo(expression);
+        }
+    }
+
+    @Test
+    void shouldActOnceTheBeansHaveAChange() {
+        SpringApplication application = new SpringApplication(Workers.class);
+        application.setWebApplicationType(WebApplicationType.NONE);
+
+        try (ConfigurableApplicationContext context =
+                application.run("--confab.namespace=prod/acme/orders", "--confab.in-memory=true")) {
+            context.getBean(Confab.class)
+                    .map("prod/acme/orders")
+                    .put("pool.size", "8")
+                    .join();
+
+            await().until(() -> context.getBean(Workers.class).executor.getMaximumPoolSize() == 8);
         }
     }
 
