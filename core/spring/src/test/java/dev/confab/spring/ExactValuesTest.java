@@ -116,7 +116,8 @@ public final class ExactValuesTest {
             return registry -> registry.registerBeanDefinition(
                     "defined",
                     BeanDefinitionBuilder.genericBeanDefinition(Name.class)
-                            .addConstructorArgValue("${name:}")
+                            .addConstructorArgValue("${prefix:}${name:}")
+                            .setLazyInit(true)
                             .getBeanDefinition());
         }
     }
@@ -223,10 +224,50 @@ public final class ExactValuesTest {
             assertThat(context.getBean(Name.class).text()).isEqualTo(code);
         }
         Map<String, String> split = Map.of("name", "$${none:#{${call}}}", "call", CALL);
-        Application.with(Elsewhere.class, split, FILE, EXACT).close();
+        nameOf(split, Map.of());
         assertThatThrownBy(() -> Application.with(Elsewhere.class, Map.of("flag", CALL), FILE, EXACT))
                 .hasStackTraceContaining("expected a literal");
         assertThat(RUNS).hasValue(0);
+    }
+
+    @Test
+    void shouldRunNoValueThatHasMarksOfItsOwn() {
+        String code = "\uFDD0\uFDD1#{" + CALL + "}";
+
+        assertThat(nameOf(Map.of("name", code), Map.of())).isEqualTo(code);
+    }
+
+    @Test
+    void shouldRunNoValueThatAnotherOneOverlaps() {
+        String code = "(#{" + CALL + "}";
+
+        assertThat(nameOf(Map.of("prefix", "x", "name", code, "other", "x("), Map.of()))
+                .isEqualTo("x" + code);
+    }
+
+    @Test
+    void shouldRunNoEarlierValueInTheDefinitionOfALazyBean() {
+        String code = "#{" + CALL + "}";
+
+        assertThat(nameOf(Map.of("name", code), Map.of("name", "plain"))).isEqualTo(code);
+    }
+
+    /** Spring 6.1 takes what follows the colon for a default. */
+    @Test
+    void shouldRunNoValueInTheNameOfAPlaceholder() {
+        Application.with(Idioms.class, Map.of("stage", "x:#{" + CALL + "}"), FILE, EXACT)
+                .close();
+
+        assertThat(RUNS).hasValue(0);
+    }
+
+    @Test
+    void shouldRejectAnUnreadableExpressionForAConstructorWithoutTheProperty() {
+        try (ConfigurableApplicationContext context = Application.with(Idioms.class, Map.of(), FILE)) {
+            write(context, Map.of("fixed", "k9#{Tz4w"));
+
+            assertThat(context.getBean(Confab.class).status().rejectedValues()).hasSize(1);
+        }
     }
 
     @Test
@@ -243,6 +284,13 @@ public final class ExactValuesTest {
                     .map(line -> line.replaceAll(".* value of (\\S+) .*", "$1"))
                     .containsExactly("dev.host", "size", "fixed");
             assertThat(RUNS).as("runs of a constructor's value").hasValue(0);
+        }
+    }
+
+    private static String nameOf(Map<String, String> atStart, Map<String, String> later) {
+        try (ConfigurableApplicationContext context = Application.with(Elsewhere.class, atStart, FILE, EXACT)) {
+            write(context, later);
+            return context.getBean(Name.class).text();
         }
     }
 

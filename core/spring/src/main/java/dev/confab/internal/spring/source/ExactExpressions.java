@@ -1,12 +1,10 @@
 package dev.confab.internal.spring.source;
 
 import dev.confab.internal.replica.LayeredValues;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanExpressionException;
@@ -22,7 +20,8 @@ import org.springframework.core.env.Environment;
  * Evaluates the application's expressions, and no value of Confab. A {@code @Value} arrives {@linkplain StoredTexts marked}. In all else,
  * such as conditions and bean definitions, values that could act are recognized by their text. Thread-safe.
  */
-public final class ExactExpressions extends StandardBeanExpressionResolver {
+public final class ExactExpressions extends StandardBeanExpressionResolver
+        implements BeanDefinitionRegistryPostProcessor {
 
     /** An expression, a call or an assignment. */
     private static final Pattern CODE = Pattern.compile("#\\{|[\\w\\]]\\s*+(?:\\(|=[^=]|\\+\\+|--)");
@@ -32,26 +31,37 @@ public final class ExactExpressions extends StandardBeanExpressionResolver {
 
     private final ConfabPropertySource source;
     private final Environment environment;
+    private volatile LayeredValues ofDefinitions;
     private volatile @Nullable Suspects suspects;
 
-    /** The texts that look like code among those values, the longest first. */
-    private record Suspects(LayeredValues values, List<String> texts) {}
+    /** The texts that look like code among those values and those of the definitions. */
+    private record Suspects(LayeredValues values, Set<String> texts) {}
 
     private ExactExpressions(ConfigurableApplicationContext context, ConfabPropertySource source) {
         super(context.getClassLoader());
         this.source = source;
         this.environment = context.getEnvironment();
+        this.ofDefinitions = source.values();
     }
 
-    /** A refresh sets Spring's own resolver, so this one follows before the first condition is evaluated. */
     public static void addTo(ConfigurableApplicationContext context, ConfabPropertySource source) {
         ExactExpressions resolver = new ExactExpressions(context, source);
         context.getBeanFactory().setBeanExpressionResolver(resolver);
         if (!context.isActive()) {
-            context.addBeanFactoryPostProcessor(
-                    (BeanDefinitionRegistryPostProcessor) (BeanDefinitionRegistry registry) ->
-                            context.getBeanFactory().setBeanExpressionResolver(resolver));
+            context.addBeanFactoryPostProcessor(resolver);
         }
+    }
+
+    /** A refresh sets Spring's own resolver, so this one follows before the first condition is evaluated. */
+    @Override
+    public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
+        ((ConfigurableListableBeanFactory) registry).setBeanExpressionResolver(this);
+    }
+
+    /** The configurers run next. The values that they put into a definition are evaluated with each instance, however much later. */
+    @Override
+    public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+        ofDefinitions = source.values();
     }
 
     public static boolean areIn(ConfigurableListableBeanFactory beans) {
@@ -64,43 +74,36 @@ public final class ExactExpressions extends StandardBeanExpressionResolver {
     }
 
     private String template(String text) {
-        String marked = MarkedText.isMarked(text) || !text.contains("#{") ? text : markSuspects(text);
         try {
-            return MarkedText.isMarked(marked) ? new MarkedText(marked).template() : text;
+            if (text.startsWith(MarkedText.SIGNATURE)) {
+                return new MarkedText(text).template();
+            }
+            return text.contains("#{") ? new MarkedText(text, suspects()).template() : text;
         } catch (MarkedText.NoLiteralException e) {
             throw new BeanExpressionException("a value of Confab is not run as code", e);
         }
     }
 
-    private String markSuspects(String text) {
-        String found =
-                suspects().stream().filter(text::contains).map(Pattern::quote).collect(Collectors.joining("|"));
-        return found.isEmpty()
-                ? text
-                : Pattern.compile(found)
-                        .matcher(text)
-                        .replaceAll(value -> Matcher.quoteReplacement(MarkedText.mark(value.group())));
-    }
-
     @SuppressWarnings("ReferenceEquality")
-    private List<String> suspects() {
+    private Set<String> suspects() {
         LayeredValues values = source.values();
         Suspects known = suspects;
         if (known == null || known.values() != values) {
-            List<String> texts = new ArrayList<>();
-            for (String key : source.getPropertyNames()) {
-                if (source.getProperty(key) instanceof String value) {
-                    Stream.iterate(value, this::resolve)
-                            .limit(value.contains("${") ? RESOLUTIONS_MAX : 1)
-                            .filter(CODE.asPredicate())
-                            .forEach(texts::add);
-                }
-            }
-            texts.sort(Comparator.comparingInt(String::length).reversed());
+            Set<String> texts = new HashSet<>(source.at(values, this::findSuspects));
+            texts.addAll(source.at(ofDefinitions, this::findSuspects));
             known = new Suspects(values, texts);
             suspects = known;
         }
         return known.texts();
+    }
+
+    private List<String> findSuspects() {
+        return Stream.of(source.getPropertyNames())
+                .flatMap(key -> source.getProperty(key) instanceof String value
+                        ? Stream.iterate(value, this::resolve).limit(value.contains("${") ? RESOLUTIONS_MAX : 1)
+                        : Stream.empty())
+                .filter(CODE.asPredicate())
+                .toList();
     }
 
     private String resolve(String value) {

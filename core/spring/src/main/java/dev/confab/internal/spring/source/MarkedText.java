@@ -1,6 +1,7 @@
 package dev.confab.internal.spring.source;
 
 import java.util.BitSet;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import org.springframework.expression.ParseException;
 import org.springframework.expression.spel.SpelNode;
@@ -27,6 +28,9 @@ final class MarkedText {
     /** A dollar that starts no placeholder, however often the text is resolved. */
     static final String DOLLAR = ESCAPE + "3";
 
+    /** Begins a text whose marks count. In any other text they may come from a writer, who cannot know this. */
+    static final String SIGNATURE = Long.toHexString(ThreadLocalRandom.current().nextLong()) + OPEN + CLOSE;
+
     private static final SpelExpressionParser PARSER = new SpelExpressionParser();
 
     private final StringBuilder text = new StringBuilder();
@@ -34,13 +38,25 @@ final class MarkedText {
 
     MarkedText(String marked) {
         int depth = 0;
-        for (int i = 0; i < marked.length(); i++) {
+        for (int i = marked.startsWith(SIGNATURE) ? SIGNATURE.length() : 0; i < marked.length(); i++) {
             char c = marked.charAt(i);
-            if (c == OPEN || c == CLOSE) {
+            if (c == CLOSE && depth == 0) { // Spring 6.1 has cut a default out of a value in a placeholder's name
+                stored.set(0, text.length());
+            } else if (c == OPEN || c == CLOSE) {
                 depth += c == OPEN ? 1 : -1;
             } else {
                 stored.set(text.length(), depth > 0);
                 text.append(c == ESCAPE ? ESCAPED.charAt(marked.charAt(++i) - '0') : c);
+            }
+        }
+    }
+
+    /** Takes each occurrence of those values in a text without marks for Confab's, also if they overlap. */
+    MarkedText(String plain, Iterable<String> values) {
+        text.append(plain);
+        for (String value : values) {
+            for (int at = plain.indexOf(value); at >= 0; at = plain.indexOf(value, at + 1)) {
+                stored.set(at, at + value.length());
             }
         }
     }
@@ -55,7 +71,7 @@ final class MarkedText {
     }
 
     static boolean isMarked(String text) {
-        return text.indexOf(OPEN) >= 0;
+        return text.indexOf(CLOSE) >= 0;
     }
 
     /** Returns the text without marks. */

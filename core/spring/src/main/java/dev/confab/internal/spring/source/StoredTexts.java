@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.origin.OriginLookup;
 import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.core.env.PropertySource;
+import org.springframework.expression.ParserContext;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
 
 /** Resolves the placeholders of a {@code @Value} before Spring does, and {@linkplain MarkedText marks} what comes from Confab. Thread-safe. */
 public record StoredTexts(ConfabPropertySource source, Iterable<PropertySource<?>> sources) {
@@ -12,12 +14,21 @@ public record StoredTexts(ConfabPropertySource source, Iterable<PropertySource<?
     /** Returns the text itself if it has nothing from Confab. */
     public String mark(String text) {
         String marked = text.contains("${") ? source.at(source.values(), () -> resolve(text)) : text;
-        return MarkedText.isMarked(marked) ? marked : text;
+        return MarkedText.isMarked(marked) ? MarkedText.SIGNATURE + marked : text;
     }
 
-    /** Whether Spring would run a part of a value as code, if it got that text without marks. */
+    /**
+     * Whether Spring would run a part of a value as code, if it got that text without marks.
+     *
+     * @throws org.springframework.expression.ParseException if Spring could not even parse it
+     */
     public boolean bringsCode(String text) {
-        MarkedText marked = new MarkedText(mark(text));
+        String signed = mark(text);
+        if (signed.equals(text)) {
+            return false;
+        }
+        MarkedText marked = new MarkedText(signed);
+        new SpelExpressionParser().parseExpression(marked.plain(), ParserContext.TEMPLATE_EXPRESSION);
         try {
             return !marked.template().equals(marked.plain());
         } catch (MarkedText.NoLiteralException e) {
