@@ -25,7 +25,7 @@ final class PropertiesChangedEventTest {
     private final ConfigurableApplicationContext context = Application.with(
             Beans.class,
             Map.of(),
-            Map.of("url", "http://${host:none}/api", "same", "1", "hosts[0]", "a", "hosts[1]", "b"),
+            Map.of("url", "http://${host:none}/api", "same", "1", "hosts[0]", "a", "hosts[1]", "b", "pages[404]", "a"),
             "--hidden=1");
     private final Beans beans = context.getBean(Beans.class);
 
@@ -93,6 +93,13 @@ final class PropertiesChangedEventTest {
         write(context, Map.of("host", "h", "hidden", "3", "hosts[0]", "a"));
 
         assertThat(next()).isEqualTo(new Seen(Set.of("host", "url", "hosts[1]"), false, 0));
+    }
+
+    @Test
+    void shouldNotTakeAMapWithNumbersForAList() throws InterruptedException {
+        write(context, Map.of("pages[500]", "b"));
+
+        assertThat(next().keys()).containsExactly("pages[500]");
     }
 
     @Test

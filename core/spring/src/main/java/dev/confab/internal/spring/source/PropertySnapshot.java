@@ -38,6 +38,7 @@ public final class PropertySnapshot {
     private final Set<ConfigurationPropertyName> aboveConfab = new HashSet<>();
     private final Set<ConfigurationPropertyName> variables = new HashSet<>();
     private final Map<ConfigurationPropertyName, Elements> lists = new HashMap<>();
+    private final Set<ConfigurationPropertyName> withFirstItem = new HashSet<>();
 
     /** The names below a list, in the first source that has it: Spring Boot takes a list from one source only. */
     private record Elements(String source, Set<ConfigurationPropertyName> names) {}
@@ -87,6 +88,10 @@ public final class PropertySnapshot {
             if (list.source().equals(source.getName())) {
                 list.names().add(name);
             }
+            if (name.getElement(whole.getNumberOfElements(), ConfigurationPropertyName.Form.UNIFORM)
+                    .equals("0")) {
+                withFirstItem.add(whole);
+            }
         }
         return name;
     }
@@ -133,9 +138,13 @@ public final class PropertySnapshot {
                 .collect(Collectors.toSet());
     }
 
-    /** An item counts only in the first source that has its list. */
+    /** An item counts only in the first source that has its list. Numbers without a 0 are the keys of a map. */
     private @Nullable String effective(ConfigurationPropertyName name) {
-        return withoutIndex(name).equals(name) || listOf(name).contains(name) ? value(name) : null;
+        return !withFirstItem.contains(withoutIndex(name))
+                        || withoutIndex(name).equals(name)
+                        || listOf(name).contains(name)
+                ? value(name)
+                : null;
     }
 
     /** Whether a source above Confab has that property, or any element of its list. */
