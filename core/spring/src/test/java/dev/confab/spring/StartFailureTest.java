@@ -3,6 +3,7 @@ package dev.confab.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.Confab;
 import dev.confab.testing.LogCapture;
 import java.util.List;
 import java.util.Map;
@@ -14,10 +15,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
+import org.springframework.boot.context.event.ApplicationPreparedEvent;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 
@@ -51,7 +55,7 @@ final class StartFailureTest {
         @Bean
         String pool(@Value("${db.url:}") String url) {
             if (!url.isEmpty()) {
-                throw new IllegalStateException("no driver for " + url);
+                throw new IllegalStateException("no driver for " + url.replace("jdbc:", ""));
             }
             return url;
         }
@@ -70,6 +74,26 @@ final class StartFailureTest {
     }
 
     @Test
+    void shouldNameTheCommitThatRemovedAnItem() {
+        SpringApplication application = Application.of(Beans.class);
+        application.addListeners(event -> {
+            if (event instanceof ApplicationPreparedEvent prepared) {
+                ConfigurableApplicationContext context = prepared.getApplicationContext();
+                Application.write(context, Map.of("app.ports[0]", "1", "app.ports[1]", "2", "app.ports[2]", "3"));
+                Confab confab = context.getBeanFactory().getBean("confab", Confab.class);
+                confab.as("bob")
+                        .map(Application.NAMESPACE)
+                        .remove("app.ports[1]")
+                        .join();
+            }
+        });
+
+        assertThat(failedStart(() ->
+                        application.run("--confab.namespace=" + Application.NAMESPACE, "--confab.in-memory=true")))
+                .contains("at revision 3 by bob", "--list app.ports --to 2");
+    }
+
+    @Test
     void shouldNameAValueWhosePlaceholderHasNoKey() {
         assertThat(failedStart(Map.of("greeting", "Hello ${nobody}")))
                 .contains("failed on greeting of", "nobody", "confab rollback test/shop/orders greeting --to 1");
@@ -83,7 +107,9 @@ final class StartFailureTest {
         "db.password, k9#{hunter}4w",
         "pin.secret, hunter2",
         "app.token, hunter2",
-        "db.url, postgres://app:hunter2@db/shop"
+        "db.url, postgres://app:hunter2@db/shop",
+        "db.url, postgres://app:hunter2@${host:db}/shop",
+        "db.url, jdbc:postgres://app:hunter2@db/shop"
     })
     void shouldPrintNoSecret(String key, String value) {
         assertThat(failedStart(Map.of(key, value)))
@@ -92,8 +118,12 @@ final class StartFailureTest {
     }
 
     private static String failedStart(Map<String, String> values) {
+        return failedStart(() -> Application.with(Beans.class, values, Map.of()));
+    }
+
+    private static String failedStart(Runnable start) {
         try (LogCapture log = new LogCapture()) {
-            assertThatThrownBy(() -> Application.with(Beans.class, values, Map.of()));
+            assertThatThrownBy(start::run);
             assertThat(levelDuringRefresh).isEqualTo(Level.SEVERE);
             assertThat(CONTEXT.getLevel()).isNull();
             return log.lines().stream()

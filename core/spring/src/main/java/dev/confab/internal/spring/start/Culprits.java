@@ -8,10 +8,13 @@ import dev.confab.history.HistoryRange;
 import dev.confab.internal.settings.BeanRejections;
 import dev.confab.internal.spring.source.ConfabPropertySource;
 import dev.confab.internal.state.ListKeys;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.Tombstone;
 import dev.confab.internal.text.ShellLine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +37,16 @@ final class Culprits {
 
     Culprits(Confab confab, ConfabPropertySource source, List<String> keys, Set<String> candidates) {
         this.confab = confab;
-        Map<String, List<String>> lists = ListKeys.grouped(source.values().keysInOrder());
+        State state = source.values().state();
+        List<String> all = new ArrayList<>(source.values().keysInOrder());
+        source.values()
+                .namespaces()
+                .forEach(layer -> all.addAll(state.namespace(layer).tombstones().sortedKeys()));
+        Map<String, List<String>> lists = ListKeys.grouped(all);
+        Map<String, String> listOf = new HashMap<>();
+        lists.forEach((list, items) -> items.forEach(item -> listOf.put(item, list)));
         Map<String, List<String>> byName = new LinkedHashMap<>();
-        keys.forEach(key -> byName.computeIfAbsent(nameOf(key, lists.keySet()), any -> new ArrayList<>())
+        keys.forEach(key -> byName.computeIfAbsent(listOf.getOrDefault(key, key), any -> new ArrayList<>())
                 .add(key));
         byName.forEach((name, own) -> {
             if (own.stream().anyMatch(candidates::contains)) {
@@ -45,6 +55,7 @@ final class Culprits {
                 own.stream()
                         .flatMap(key -> source.getSource().explain(key).effective().stream())
                         .max(Comparator.comparingLong(Held::revision))
+                        .map(newest -> orRemoval(newest, lists.getOrDefault(name, List.of()), state))
                         .ifPresent(newest -> add(name, lists.containsKey(name), newest));
             }
         });
@@ -97,11 +108,16 @@ final class Culprits {
                 .toList();
     }
 
-    private static String nameOf(String key, Set<String> lists) {
-        return lists.stream()
-                .filter(list -> ListKeys.isIn(list, key))
-                .findFirst()
-                .orElse(key);
+    /** The last change of a list may have removed an item. */
+    private static Held orRemoval(Held newest, List<String> items, State state) {
+        Held last = newest;
+        for (String item : items) {
+            Tombstone removed = state.namespace(newest.layer()).tombstones().get(item);
+            if (removed != null && removed.revision() > last.revision()) {
+                last = new Held(newest.layer(), "", removed.version(), removed.revision(), Optional.empty());
+            }
+        }
+        return last;
     }
 
     /** A node that has just started has no commits in memory, and a new one gets its history from others a moment later. */

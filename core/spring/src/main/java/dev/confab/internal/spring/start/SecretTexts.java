@@ -25,7 +25,9 @@ public final class SecretTexts {
         this.texts = values.keysInOrder().stream()
                 .filter(this::isSecret)
                 .map(key -> String.valueOf(values.value(key)))
+                .flatMap(value -> Stream.of(value, passwordIn(value)))
                 .flatMap(value -> Stream.of(value, value.replace("$${", "${")))
+                .distinct()
                 .filter(text -> text.length() >= CHARS_MIN)
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .toList();
@@ -55,6 +57,14 @@ public final class SecretTexts {
         return value != null
                 && (values.sealedNamespaceOf(key) != null
                         || !Passwords.shown(key, value).equals(value));
+    }
+
+    /** A message may quote a URL in part, or with its placeholders resolved. Several passwords come with what is between them. */
+    private static String passwordIn(String value) {
+        String masked = Passwords.masked(value);
+        int from = masked.indexOf(Passwords.HIDDEN);
+        int after = masked.length() - masked.lastIndexOf(Passwords.HIDDEN) - Passwords.HIDDEN.length();
+        return from < 0 || from + after > value.length() ? value : value.substring(from, value.length() - after);
     }
 
     String masked(String text) {
