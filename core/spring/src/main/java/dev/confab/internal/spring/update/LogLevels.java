@@ -161,10 +161,13 @@ final class LogLevels implements Updatable {
         }
     }
 
-    /** The JDK's logging knows its root only by the empty name. */
+    /** The JDK's logging and Log4j2 know their root only by the empty name, and Log4j2 reports only its effective level. */
     private Optional<LogLevel> configuredLevel(String logger) {
         return Optional.ofNullable(system.getLoggerConfiguration(logger))
-                .map(LoggerConfiguration::getConfiguredLevel)
+                .map(
+                        logger.isEmpty()
+                                ? LoggerConfiguration::getEffectiveLevel
+                                : LoggerConfiguration::getConfiguredLevel)
                 .or(() -> logger.equals(ROOT) ? configuredLevel("") : Optional.empty());
     }
 
