@@ -72,6 +72,7 @@ final class NodeStarterTest {
                         "--confab.data-dir=" + directory,
                         "--confab.liveWithin=30s",
                         "--confab.labels.zone=a",
+                        "--confab.exact-values=true",
                         "--confab.ready-within=30s")) {
             assertThat(context.getBean(Confab.class).status().isReady()).isTrue();
             assertThat(log.lines()).singleElement().asString().contains("confab.data-dir has no effect");

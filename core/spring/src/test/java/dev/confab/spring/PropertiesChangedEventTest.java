@@ -26,7 +26,8 @@ final class PropertiesChangedEventTest {
             Beans.class,
             Map.of(),
             Map.of("url", "http://${host:none}/api", "same", "1", "hosts[0]", "a", "hosts[1]", "b", "pages[404]", "a"),
-            "--hidden=1");
+            "--hidden=1",
+            "--confab.exact-values=true");
     private final Beans beans = context.getBean(Beans.class);
 
     @ConfigurationProperties("pool")
@@ -100,6 +101,16 @@ final class PropertiesChangedEventTest {
         write(context, Map.of("pages[500]", "b"));
 
         assertThat(next().keys()).containsExactly("pages[500]");
+    }
+
+    @Test
+    void shouldFollowWhenAPlaceholderWithoutAValueIsEscaped() throws InterruptedException {
+        write(context, Map.of("password", "x${nope}y"));
+        next();
+
+        write(context, Map.of("password", "x$${nope}y"));
+
+        assertThat(next().keys()).containsExactly("password");
     }
 
     @Test

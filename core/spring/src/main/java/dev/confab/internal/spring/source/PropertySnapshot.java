@@ -133,9 +133,16 @@ public final class PropertySnapshot {
                 .distinct()
                 .flatMap(list -> Stream.concat(listOf(list).stream(), before.listOf(list).stream()));
         return Stream.concat(names.stream(), items)
-                .filter(name -> !Objects.equals(effective(name), before.effective(name)))
+                .filter(name -> differs(name, before))
                 .map(name -> spellings.getOrDefault(name, before.spellings.getOrDefault(name, name.toString())))
                 .collect(Collectors.toSet());
+    }
+
+    /** A placeholder without a value stays in the text, and looks there like an escaped one. */
+    private boolean differs(ConfigurationPropertyName name, PropertySnapshot before) {
+        String now = effective(name);
+        return !Objects.equals(now, before.effective(name))
+                || (now != null && now.contains("${") && !Objects.equals(text(name), before.text(name)));
     }
 
     /** An item counts only in the first source that has its list. Numbers without a 0 are the keys of a map. */

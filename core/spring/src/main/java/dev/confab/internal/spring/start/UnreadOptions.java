@@ -1,5 +1,6 @@
 package dev.confab.internal.spring.start;
 
+import dev.confab.internal.text.ValueSyntax;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ final class UnreadOptions {
                     "confab.enabled",
                     "confab.in-memory",
                     InMemoryNodes.INITIAL_VALUES,
+                    ValueSyntax.EXACT_VALUES,
                     "confab.ready-within")
             .map(ConfigurationPropertyName::of)
             .toList();
