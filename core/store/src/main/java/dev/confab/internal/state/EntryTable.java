@@ -27,6 +27,9 @@ public final class EntryTable {
     /** Entries per chunk on average before a small table grows. */
     private static final int LOAD_MAX = 24;
 
+    /** Below that many, a table shrinks. */
+    private static final int LOAD_MIN = 2;
+
     /** A large table has at least this many times as many chunks as a chunk has entries: a reference is cheaper to copy than an entry. */
     private static final int CHUNKS_PER_LOAD = 4;
 
@@ -149,8 +152,8 @@ public final class EntryTable {
             newTexts[index] = chunk.texts();
             newStamps[index] = chunk.stamps();
         };
-        if (count > texts.length) {
-            grow(changes, count, replace);
+        if (count != texts.length) {
+            resize(changes, count, replace);
         } else {
             edit(changes, replace);
         }
@@ -158,7 +161,7 @@ public final class EntryTable {
     }
 
     private int chunkCount(int newSize) {
-        int count = texts.length;
+        int count = newSize < LOAD_MIN * texts.length ? 1 : texts.length;
         while (newSize / count > Math.max(LOAD_MAX, count / CHUNKS_PER_LOAD)) {
             count *= 2;
         }
@@ -177,7 +180,7 @@ public final class EntryTable {
         byChunk.forEach((index, ofChunk) -> replace.accept(chunk(index).with(ofChunk), index));
     }
 
-    private void grow(
+    private void resize(
             Map<String, ? extends @Nullable VersionedValue> changes, int count, ObjIntConsumer<EntryChunk> replace) {
         EntryChunk.Filling[] fillings = new EntryChunk.Filling[count];
         Arrays.setAll(fillings, index -> new EntryChunk.Filling(LOAD_MAX));

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Versions go on counting when a key is removed and put again, so that a compare-and-set never mistakes a new value for
  * the one it read. That takes a tombstone per removed key. Tombstones are bounded: when there are too many, the older half is
- * dropped, and any key that is new from then on starts above the highest version that was dropped.
+ * dropped, and any key that is new from then on starts above the highest version that was dropped. {@link Tombstones} bounds those of the store.
  */
 public final class Namespace {
 
@@ -262,18 +262,20 @@ public final class Namespace {
     }
 
     private Namespace pruned() {
-        if (tombstones.size() <= TOMBSTONES_MAX) {
-            return this;
-        }
+        return tombstones.size() <= TOMBSTONES_MAX ? this : withNewestTombstones(TOMBSTONES_MAX / 2);
+    }
+
+    /** Takes at most as many as it has. */
+    Namespace withNewestTombstones(int count) {
         List<Map.Entry<String, Tombstone>> byAge = new ArrayList<>(tombstones.size());
         tombstones.forEach((key, tombstone) -> byAge.add(Map.entry(key, tombstone)));
         byAge.sort(Comparator.comparingLong(
                         (Map.Entry<String, Tombstone> entry) -> entry.getValue().revision())
                 .thenComparing(Map.Entry::getKey));
-        PersistentMap.Edit<Tombstone> kept = tombstones.edit();
+        PersistentMap.Edit<Tombstone> kept = PersistentMap.<Tombstone>empty().edit(); // a map never shrinks
+        byAge.subList(byAge.size() - count, byAge.size()).forEach(newer -> kept.put(newer.getKey(), newer.getValue()));
         long floor = versionFloor;
-        for (Map.Entry<String, Tombstone> dropped : byAge.subList(0, byAge.size() - TOMBSTONES_MAX / 2)) {
-            kept.remove(dropped.getKey());
+        for (Map.Entry<String, Tombstone> dropped : byAge.subList(0, byAge.size() - count)) {
             floor = Math.max(floor, dropped.getValue().version());
         }
         return new Namespace(values, kept.build(), floor, bytes, revision);

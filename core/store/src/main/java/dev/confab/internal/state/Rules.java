@@ -16,7 +16,7 @@ import dev.confab.internal.schema.Spellings;
  *   <tr><td>3</td><td>0.2.0</td><td>rollouts</td></tr>
  *   <tr><td>4</td><td>0.3.0</td><td>a rule of a schema covers other spellings of its key; holders of a rollout are replaced within a step; grants; sealed prefixes</td></tr>
  *   <tr><td>5</td><td>0.4.0</td><td>all voters honour the claims in the backups directory; {@link Continuations}; steps of rollouts by label; notes on rollouts; {@link #TENANTS}</td></tr>
- *   <tr><td>6</td><td>0.5.0</td><td>{@link #LISTS}; {@link #ORDER}</td></tr>
+ *   <tr><td>6</td><td>0.5.0</td><td>{@link #LISTS}; {@link #ORDER}; {@link #TOMBSTONES}</td></tr>
  * </table>
  */
 public final class Rules {
@@ -56,6 +56,9 @@ public final class Rules {
 
     /** The first that store the order of the keys of a file. */
     public static final int ORDER = 6;
+
+    /** The first that bound the tombstones of the store as a whole. */
+    public static final int TOMBSTONES = 6;
 
     /** The newest that this release supports. */
     public static final SupportedRules NEWEST = new SupportedRules(LISTS, "0.5.0");

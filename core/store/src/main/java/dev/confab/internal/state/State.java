@@ -41,6 +41,9 @@ public final class State {
 
     private volatile @Nullable Census census;
 
+    /** See {@link Tombstones}; -1 if no commit led here. */
+    private volatile long spareTombstones = -1;
+
     public State(Head head, Instant time, ClusterSettings settings, PersistentMap<Namespace> namespaces, long bytes) {
         this.head = head;
         this.time = time;
@@ -150,17 +153,24 @@ public final class State {
     State applyVerified(Commit commit) {
         PersistentMap.Edit<Namespace> edited = namespaces.edit();
         long newBytes = bytes;
+        long spare = spareTombstones < 0 ? Tombstones.spare(this) : spareTombstones;
         boolean keepsSeals = commit.settings().isEmpty();
         Map<String, List<Change>> changes = byNamespace(commit.changes());
         for (Map.Entry<String, List<Change>> changed : changes.entrySet()) {
             Namespace before = namespace(changed.getKey());
             Namespace after = before.apply(changed.getValue(), commit.revision());
             newBytes += after.bytes() - before.bytes();
+            spare += Tombstones.spare(after) - Tombstones.spare(before);
             edited.put(changed.getKey(), after);
             keepsSeals &= !SystemNamespaces.isSealRecord(changed.getKey());
         }
         State next =
                 new State(commit.head(), commit.time(), commit.settings().orElse(settings), edited.build(), newBytes);
+        if (spare > Tombstones.SPARE_MAX && next.settings.version() >= Rules.TOMBSTONES) {
+            next = new State(next.head, next.time, next.settings, Tombstones.pruned(next), newBytes);
+            spare = Tombstones.spare(next);
+        }
+        next.spareTombstones = spare;
         next.seals = keepsSeals ? seals : null;
         Census known = census;
         if (known != null && commit.settings().isEmpty()) {
