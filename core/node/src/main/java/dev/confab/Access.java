@@ -81,12 +81,12 @@ public final class Access {
 
     /**
      * Bounds what lies at and below that prefix, for every writer and in every mode. It needs {@link Right#ADMIN} above the prefix, and the rules of 0.4.0.
-     * A write beyond it fails with a {@link dev.confab.model.LimitExceededException}. Logs a warning if the quotas together promise more than the cluster has.
+     * A write beyond it fails with a {@link dev.confab.model.LimitExceededException}. Logs a warning when the quotas together begin to promise more than the cluster has.
      */
     public CompletableFuture<Outcome> quota(String prefix, Quota quota) {
         Command set = Quotas.set(prefix, Objects.requireNonNull(quota, "quota"));
         return node.calls().answer(() -> context.request(by -> writeForTenants(by, set)), outcome -> {
-            permissions.overbooked().forEach(Access::warn);
+            permissions.newlyOverbooked().forEach(Access::warn);
             return outcome;
         });
     }

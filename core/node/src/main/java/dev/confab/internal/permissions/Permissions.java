@@ -4,6 +4,7 @@ import dev.confab.access.AccessMode;
 import dev.confab.access.Denial;
 import dev.confab.access.Grant;
 import dev.confab.access.Permission;
+import dev.confab.access.Quota.Resource;
 import dev.confab.access.Right;
 import dev.confab.internal.gossip.transport.VoterNames;
 import dev.confab.internal.gossip.transport.tls.CertificateNames;
@@ -27,9 +28,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -45,6 +49,7 @@ public final class Permissions {
 
     private static final int REPORTS_EACH_MAX = 60;
 
+    private final AtomicReference<Set<Resource>> overbooked = new AtomicReference<>(Set.of());
     private final NodeContext context;
     private final VoterLifecycle voting;
     private final Writer writer;
@@ -202,6 +207,17 @@ public final class Permissions {
 
     /** See {@link Capacity#overbooked}. */
     public List<String> overbooked() {
+        return List.copyOf(overbookings().values());
+    }
+
+    /** Returns only what the last call did not find overbooked. */
+    public List<String> newlyOverbooked() {
+        Map<Resource, String> now = overbookings();
+        now.keySet().removeAll(overbooked.getAndSet(Set.copyOf(now.keySet())));
+        return List.copyOf(now.values());
+    }
+
+    private Map<Resource, String> overbookings() {
         return Capacity.overbooked(
                 context.replica().state(), context.options().history().bytesMax());
     }

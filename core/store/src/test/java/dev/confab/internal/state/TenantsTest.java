@@ -204,10 +204,35 @@ final class TenantsTest {
     }
 
     @Test
+    void shouldCarryTheCensusThroughChangesOfQuotasAsIfItWereCountedAgain() {
+        Random random = new Random(59);
+        List<String> prefixes = List.of("prod", "prod/a", "prod/a/x", "prod/b", "test/a");
+        for (int step = 0; step < 300; step++) {
+            String prefix = prefixes.get(random.nextInt(prefixes.size()));
+            Operation write = random.nextBoolean()
+                    ? new Operation.Put(prefix + "/n" + random.nextInt(3), "k", "v".repeat(random.nextInt(2000)))
+                    : new Operation.Remove(prefix + "/n" + random.nextInt(3), "k");
+            send(
+                    ROOT,
+                    random.nextInt(3) > 0
+                            ? new Command.Update(List.of(), List.of(write), false)
+                            : Quotas.set(prefix, random.nextBoolean() ? Quota.standard() : null));
+
+            State counted = StateCodec.decode(StateCodec.encode(state()));
+            assertThat(state().census().quotas()).isEqualTo(counted.census().quotas());
+            counted.census()
+                    .quotas()
+                    .keySet()
+                    .forEach(each ->
+                            assertThat(Census.use(state(), each, now)).isEqualTo(Census.use(counted, each, now)));
+        }
+    }
+
+    @Test
     void shouldSayIfTheQuotasPromiseTooMuch() {
         commit(ROOT, Quotas.set("prod/greedy", Quota.standard().with(Resource.ROLLOUTS, 101)));
 
-        assertThat(Capacity.overbooked(state(), 1 << 20))
+        assertThat(Capacity.overbooked(state(), 1 << 20).values())
                 .satisfiesExactly(
                         first -> assertThat(first).contains("rollouts add up to 101"),
                         second -> assertThat(second).contains("history.size"));

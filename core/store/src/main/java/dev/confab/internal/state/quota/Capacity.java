@@ -8,8 +8,8 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.model.Limit;
-import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,10 +63,10 @@ public final class Capacity {
     }
 
     /** A sentence for each thing of which the quotas together promise more than there is, beside what lies under none of them. */
-    public static List<String> overbooked(State state, long historyBytes) {
+    public static Map<Resource, String> overbooked(State state, long historyBytes) {
         Census census = state.census();
         List<String> outermost = census.quotas().keySet().stream()
-                .filter(prefix -> census.owners(List.of(prefix)).size() == 1)
+                .filter(prefix -> census.tenantOf(prefix).equals(prefix))
                 .toList();
         ToLongFunction<Resource> promised = resource -> outermost.stream()
                 .mapToLong(prefix -> census.quota(prefix).max(resource))
@@ -80,23 +80,27 @@ public final class Capacity {
                 Resource.ROLLOUTS,
                 (long) Rollouts.OPEN_MAX
                         - state.namespace(SystemNamespaces.ROLLOUTS).size());
-        List<String> found = new ArrayList<>();
+        Map<Resource, String> found = new LinkedHashMap<>();
         free.forEach((resource, left) -> {
             long room = left
                     + outermost.stream()
                             .mapToLong(prefix -> census.stored(prefix, resource))
                             .sum();
             if (promised.applyAsLong(resource) > room) {
-                found.add("the quotas on " + resource + " add up to " + promised.applyAsLong(resource)
-                        + ", but the cluster has room for " + room
-                        + ", so tenants can take it from each other; lower them, or see confab limits");
+                found.put(
+                        resource,
+                        "the quotas on " + resource + " add up to " + promised.applyAsLong(resource)
+                                + ", but the cluster has room for " + room
+                                + ", so tenants can take it from each other; lower them, or see confab limits");
             }
         });
         long oneDay = (2 * promised.applyAsLong(Resource.DAILY_BYTES)) + (3 * promised.applyAsLong(Resource.BYTES));
         if (oneDay > historyBytes) {
-            found.add("these quotas guarantee one day of history only with a history.size of " + oneDay
-                    + " bytes, and this node has " + historyBytes
-                    + "; raise it on all nodes, or lower the quotas on bytes and daily-bytes");
+            found.put(
+                    Resource.DAILY_BYTES,
+                    "these quotas guarantee one day of history only with a history.size of " + oneDay
+                            + " bytes, and this node has " + historyBytes
+                            + "; raise it on all nodes, or lower the quotas on bytes and daily-bytes");
         }
         return found;
     }

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The quotas of a state, what each prefix stores, and how many namespaces are empty. It is derived from the state: counted once, and then carried
- * from commit to commit. Immutable once it is returned.
+ * from commit to commit. While there is any quota it counts every prefix, so that a new quota needs no recount. Immutable once it is returned.
  */
 public final class Census {
 
@@ -58,12 +59,13 @@ public final class Census {
 
     /** Returns the census after those changes by namespace; null if it must be counted again. */
     public @Nullable Census after(State before, State after, Map<String, List<Change>> changes) {
-        Census next = new Census(quotas, stored, emptied);
+        NavigableMap<String, Quota> changedQuotas = Quotas.after(quotas, after, changes.keySet());
+        if (quotas.isEmpty() != changedQuotas.isEmpty()) {
+            return null;
+        }
+        Census next = new Census(changedQuotas, stored, emptied);
         for (Map.Entry<String, List<Change>> changed : changes.entrySet()) {
             String name = changed.getKey();
-            if (SystemNamespaces.isQuota(name)) {
-                return null;
-            }
             next.addNamespace(before, name, -1);
             next.addNamespace(after, name, 1);
             if (Subjects.isShared(name)) {
@@ -122,6 +124,12 @@ public final class Census {
                 .collect(Collectors.toSet());
     }
 
+    private static Set<String> prefixes(Collection<String> namespaces) {
+        Set<String> prefixes = new HashSet<>();
+        namespaces.forEach(name -> prefixes.addAll(Grants.scopesOf(name)));
+        return prefixes;
+    }
+
     private void addNamespace(State state, String name, long sign) {
         Namespace namespace = state.namespace(name);
         if (namespace.revision() == 0) {
@@ -134,7 +142,7 @@ public final class Census {
         if (quotas.isEmpty() || Subjects.isShared(name)) {
             return;
         }
-        Set<String> owners = owners(Subjects.of(state, name));
+        Set<String> owners = prefixes(Subjects.of(state, name));
         add(owners, Resource.NAMESPACES, counts ? sign : 0);
         add(owners, Resource.BYTES, sign * Math.max(EMPTIED_BYTES, namespace.bytes() + (KEY_BYTES * namespace.size())));
         if (SystemNamespaces.isPending(name)) {
@@ -151,7 +159,7 @@ public final class Census {
         if (value == null || quotas.isEmpty() || Subjects.outlivesRollout(name)) {
             return;
         }
-        Set<String> owners = owners(Subjects.ofEntry(state, name, key));
+        Set<String> owners = prefixes(Subjects.ofEntry(state, name, key));
         if (name.equals(SystemNamespaces.ROLLOUTS)) {
             add(owners, Resource.ROLLOUTS, sign);
         } else {
@@ -165,6 +173,9 @@ public final class Census {
 
     @SuppressWarnings("EnumOrdinal") // never stored
     private void add(Set<String> owners, Resource resource, long amount) {
+        if (amount == 0) {
+            return;
+        }
         PersistentMap.Edit<long[]> edit = stored.edit();
         for (String prefix : owners) {
             long[] amounts = Objects.requireNonNullElseGet(stored.get(prefix), () -> new long[Resource.values().length])

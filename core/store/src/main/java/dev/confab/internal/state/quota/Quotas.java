@@ -11,9 +11,11 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.access.GrantNames;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -62,6 +64,20 @@ public final class Quotas {
             });
         }
         return all;
+    }
+
+    /** Returns the quotas of that state, which has changed only in those namespaces; the same map if none of them is a quota's. */
+    static NavigableMap<String, Quota> after(NavigableMap<String, Quota> before, State state, Set<String> changed) {
+        List<String> places = changed.stream().filter(SystemNamespaces::isQuota).toList();
+        if (places.isEmpty() || state.settings().version() < Rules.TENANTS) {
+            return before;
+        }
+        NavigableMap<String, Quota> all = new TreeMap<>(before);
+        for (String place : places) {
+            String text = state.namespace(place).value(KEY);
+            all.compute(SystemNamespaces.subject(place), (prefix, old) -> text == null ? null : parse(text));
+        }
+        return Collections.unmodifiableNavigableMap(all);
     }
 
     /** What counts against the daily bytes at that time. What passed beyond them is carried into the next days. */
