@@ -1041,10 +1041,14 @@ components:
       values: {$ref: '#/components/schemas/TextsByName'}}}
     History: {type: object, additionalProperties: false, required: [commits], properties: {
       sealed: {$ref: '#/components/schemas/Sealed'}, next: {$ref: '#/components/schemas/Revision', description: The upTo of the next page.},
+      holes: {$ref: '#/components/schemas/Holes'},
       commits: {type: array, items: {allOf: [{$ref: '#/components/schemas/Commit'}], type: object, unevaluatedProperties: false, required: [node, changes], properties: {
         node: {type: string}, rolledBackBy: {$ref: '#/components/schemas/Revision'}, changes: {$ref: '#/components/schemas/VersionedChanges'}}}}}}
+    Holes: {type: array, description: 'Commits that the node lacks, although it has older ones.', items: {type: object, additionalProperties: false,
+      required: [from, to], properties: {from: {$ref: '#/components/schemas/Revision'}, to: {$ref: '#/components/schemas/Revision'}}}}
     Audit: {type: object, additionalProperties: false, required: [commits], properties: {
       next: {$ref: '#/components/schemas/Revision', description: The upTo of the next page; this one may be empty though.},
+      holes: {$ref: '#/components/schemas/Holes'},
       commits: {type: array, items: {allOf: [{$ref: '#/components/schemas/Commit'}], type: object, unevaluatedProperties: false, required: [node, changes], properties: {
         node: {type: string},
         changes: {type: array, items: {allOf: [{$ref: '#/components/schemas/Change'}], type: object, unevaluatedProperties: false, required: [what, namespace], properties: {

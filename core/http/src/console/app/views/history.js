@@ -2,7 +2,7 @@
 import { h } from '../preact.js';
 import { useApi } from '../api.js';
 import { withoutMark } from '../save.js';
-import { Form, all, badge, field, go, link, loaded, muted, pages, row, submit, time } from '../ui.js';
+import { Form, all, badge, field, go, link, loaded, muted, note, pages, row, submit, time } from '../ui.js';
 import { Changes } from '../values.js';
 import { pathTitle } from './tree.js';
 
@@ -33,7 +33,8 @@ export function History({ at }) {
     return all(
         pathTitle(ns, key ? `History of ${key} in ` : 'History of '),
         moments(at),
-        loaded(page, ({ commits, next }) => [
+        loaded(page, ({ commits, holes, next }) => [
+            holes?.map(({ from, to }) => note('warn', `The history of this node lacks revisions ${from} to ${to}.`)),
             commits.length > 0 ? commits.map(card) : h('p', { class: 'empty' }, 'The history has no change of this.'),
             pages('history', at, 'upTo', next),
         ]),

@@ -169,6 +169,10 @@ final class NodeProgram {
                 new KeyCleaner(confab, writer).sweep(words[1], Long.parseLong(words[2]), Long.parseLong(words[3]));
                 yield "";
             }
+            case "audited" ->
+                confab.audit(HistoryRange.last(1_000)).entries().stream()
+                        .map(entry -> Long.toString(entry.revision()))
+                        .collect(Collectors.joining(" "));
             case "head" -> confab.head().toString();
             case "status" -> status();
             case "peers" -> peers();

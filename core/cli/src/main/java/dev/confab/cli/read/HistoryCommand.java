@@ -13,13 +13,16 @@ import dev.confab.internal.api.message.HistoryMessages.AuditedCommit;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.CommitPage;
 import dev.confab.internal.api.message.HistoryMessages.CommitView;
+import dev.confab.internal.api.message.HistoryMessages.Hole;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.Members;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -63,20 +66,27 @@ public final class HistoryCommand extends ClusterCommand {
                         ? ApiRequest.get("history")
                         : ApiRequest.inNamespace("GET", "history", name).withText("key", key))
                 .withIfKnown("pageBytes", ClusterClient.PAGE_BYTES);
+        Set<Hole> holes = new LinkedHashSet<>();
         Optional<Long> next = Optional.empty();
         do {
             ApiRequest request = all.with("last", last - commits.size()).with("upTo", next.orElse(null));
             if (name == null) {
                 AuditView page = cluster.send(request, AuditView.class);
                 page.commits().forEach(commit -> commits.add(entry(commit)));
+                holes.addAll(page.holes());
                 next = page.next();
             } else {
                 CommitPage page = cluster.send(request, CommitPage.class);
                 page.commits().forEach(commit -> commits.add(commit(name, commit, Secrets.of(page.sealed()))));
+                holes.addAll(page.holes());
                 next = page.next();
             }
         } while (next.isPresent() && commits.size() < last);
-        return Report.done(table.toString(), Json.object("commits", commits));
+        return Report.done(table.toString(), Json.object("commits", commits))
+                .withWarnings(holes.stream()
+                        .map(hole -> "the history lacks revisions " + hole.from() + " to " + hole.to()
+                                + "; another node may have them")
+                        .toList());
     }
 
     /** The time of a commit in whole seconds. */

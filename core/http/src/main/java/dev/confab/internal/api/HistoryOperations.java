@@ -6,6 +6,7 @@ import dev.confab.history.AuditEntry;
 import dev.confab.history.AuditPage;
 import dev.confab.history.Comparison;
 import dev.confab.history.HistoryPage;
+import dev.confab.history.HistoryRange;
 import dev.confab.history.PastCommit;
 import dev.confab.history.PastView;
 import dev.confab.internal.api.message.HistoryMessages.AuditView;
@@ -13,10 +14,12 @@ import dev.confab.internal.api.message.HistoryMessages.AuditedCommit;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.CommitPage;
 import dev.confab.internal.api.message.HistoryMessages.CommitView;
+import dev.confab.internal.api.message.HistoryMessages.Hole;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +37,7 @@ final class HistoryOperations {
         String namespace = call.readableNamespace();
         String key = call.query().find("key").orElse(null);
         List<CommitView> commits = new ArrayList<>();
+        Set<HistoryRange> holes = new LinkedHashSet<>();
         HistoryPager pager = new HistoryPager(call, namespace, key);
         while (pager.hasRoom()) {
             HistoryPage page = call.node().history().page(namespace, key, pager.nextPiece());
@@ -45,9 +49,16 @@ final class HistoryOperations {
                     commits.add(commit(past));
                 }
             });
+            holes.addAll(page.holes());
             pager.goOnAt(page.next());
         }
-        return new CommitPage(call.state().seals().covers(namespace), commits, pager.next());
+        return new CommitPage(call.state().seals().covers(namespace), commits, views(holes), pager.next());
+    }
+
+    private static List<Hole> views(Set<HistoryRange> holes) {
+        return holes.stream()
+                .map(hole -> new Hole(hole.after() + 1, hole.upTo()))
+                .toList();
     }
 
     private static CommitView commit(PastCommit commit) {
@@ -68,6 +79,7 @@ final class HistoryOperations {
     static Record audit(Call call) {
         boolean readsAll = call.mayRead(Grant.EVERYTHING);
         List<AuditedCommit> commits = new ArrayList<>();
+        Set<HistoryRange> holes = new LinkedHashSet<>();
         HistoryPager pager = new HistoryPager(call, null, null);
         while (pager.hasRoom()) {
             AuditPage page = call.confab().audit(pager.nextPiece());
@@ -84,9 +96,10 @@ final class HistoryOperations {
                             entry.revision(), entry.time(), entry.author(), entry.node(), entry.reason(), changes));
                 }
             }
+            holes.addAll(page.holes());
             pager.goOnAt(page.next());
         }
-        return new AuditView(commits, pager.next());
+        return new AuditView(commits, views(holes), pager.next());
     }
 
     /** Scheduled changes and rollouts have no namespace in the audit, since they may concern several. The grants and rollouts of a shared layer may concern other tenants. */

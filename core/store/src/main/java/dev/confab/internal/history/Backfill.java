@@ -2,12 +2,14 @@ package dev.confab.internal.history;
 
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.history.HistoryRange;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.replica.DelayedExecutor;
 import dev.confab.internal.replica.DiskFailure;
 import dev.confab.internal.text.Log;
 import dev.confab.model.ChainMismatchException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks peers for the commits before those that came here, after a snapshot as a rule: one question at a time, backwards. Each answer
  * is checked to lead to what is here and put before it, so what one peer has brought stays when it goes, and the next one is
- * asked for what is before that. Thread-safe; works on the disk's thread, which waits for nobody.
+ * asked for what is before that. What this node has {@linkplain KeptCommits kept} is taken from its own disk. Thread-safe; works on the disk's thread, which waits for nobody.
  */
 final class Backfill {
 
@@ -31,6 +33,9 @@ final class Backfill {
     static final Duration PAUSE = Duration.ofSeconds(1);
 
     static final Duration PAUSE_MAX = Duration.ofMinutes(5);
+
+    /** What a question asks for, for each commit of a hole; a larger one comes alone. */
+    private static final long COMMIT_BYTES = 1024;
 
     private static final Log log = Log.of(Backfill.class);
 
@@ -44,6 +49,7 @@ final class Backfill {
     private int vainRounds;
     private long taken;
     private boolean isUnderWay;
+    private volatile @Nullable String problem;
 
     /** What was wanted when the present pause began; null between pauses. */
     private HistoryState.@Nullable Wanted pausedAt;
@@ -92,19 +98,57 @@ final class Backfill {
             end();
             return;
         }
+        Optional<KeptCommits.Part> own =
+                historyStore.look(state -> state.kept().with(wanted.get().upTo()));
+        if (own.isPresent()) {
+            later(() -> copyBack(own.get(), wanted.get()), Duration.ZERO);
+        } else {
+            askPeer(wanted.get());
+        }
+    }
+
+    private void askPeer(HistoryState.Wanted wanted) {
         if (round.isEmpty()) {
             round.addAll(peers.some());
         }
         PeerId peer = round.peek();
         if (peer == null) {
+            noteHoles();
             later(this::goOn, PAUSE); // nobody is known yet: that is no vain round
         } else {
-            ask(peer, wanted.get());
+            ask(peer, wanted);
+        }
+    }
+
+    /** Names the holes that peers could not fill; null if there are none. Does not block. */
+    @Nullable
+    String problem() {
+        return problem;
+    }
+
+    private void copyBack(KeptCommits.Part part, HistoryState.Wanted wanted) {
+        try {
+            try {
+                BackfillBatch batch = reads.kept(part, wanted.upTo());
+                List<CommitRecord> commits =
+                        batch.records().stream().map(CommitRecord::decode).toList();
+                reads.requireGoesOnFrom(commits.get(commits.size() - 1).commit().head());
+                historyStore.prepend(wanted, batch, commits);
+            } catch (ChainMismatchException | MalformedException | NoSuchFileException e) {
+                log.info("[{}] drops the commits in {}, which do not lead to its history", node, part.file());
+                historyStore.dropKept(part.file());
+            }
+            goOn();
+        } catch (IOException e) {
+            log.warn("[{}] could not copy the commits in {} ({}); check that disk", node, part.file(), e.getMessage());
+            askPeer(wanted);
         }
     }
 
     private void ask(PeerId peer, HistoryState.Wanted wanted) {
-        byte[] question = new BackfillBatch.Question(wanted.upTo(), answerBytesMax).encode();
+        long missing = wanted.upTo() - historyStore.look(state -> state.kept().lastBefore(wanted.upTo()));
+        long bytes = missing == wanted.upTo() ? answerBytesMax : Math.min(answerBytesMax, missing * COMMIT_BYTES);
+        byte[] question = new BackfillBatch.Question(wanted.upTo(), bytes).encode();
         CompletableFuture<byte[]> answer;
         try {
             answer = peers.ask(peer, question);
@@ -179,12 +223,22 @@ final class Backfill {
             return;
         }
         answered.complete(null);
+        noteHoles();
         if (++vainRounds < ROUNDS_MAX) {
             pausedAt = wanted;
             later(() -> endPause(wanted), pause(vainRounds));
         } else {
             giveUp(wanted);
         }
+    }
+
+    private void noteHoles() {
+        List<HistoryRange> holes = historyStore.look(HistoryState::holes);
+        problem = holes.isEmpty()
+                ? null
+                : "the history lacks " + Holes.describe(holes)
+                        + ", which no other node has sent; start one that has them."
+                        + " Earlier commits can be read, and this ends when the node stops asking";
     }
 
     private void endPause(HistoryState.Wanted wanted) {
@@ -210,6 +264,7 @@ final class Backfill {
 
     private void end() {
         stop();
+        problem = null;
         if (taken > 0) {
             log.info("[{}] its history reaches further back: {} commits came from peers", node, taken);
         }

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * The commits that this node applied, with the values that they replaced: bounded, the oldest goes, when the cluster agrees to let go
  * of it, or far beyond the bounds by itself: see {@link HistoryOptions}. It has no part in any write. After a snapshot it begins anew,
  * for the commits in between never came here; then it asks peers for them, and what they tell is put before the rest, if it leads
- * there by the chain. Until then, and where no peer has them, another node's may reach back further.
+ * there by the chain. What it had on its disk is {@linkplain KeptCommits kept}: it can be read, and is put back when the hole is filled.
  *
  * <p>Where the node has a disk the bodies of the commits lie there, and here is an index. They are written just before the copy
  * of the configuration is, so that they lead to it: after a restart the history goes on where the copy does, if it has the commit
@@ -272,7 +272,7 @@ public final class History implements ReplicaObserver, AutoCloseable {
         Optional<EarlyCut> found =
                 historyStore.look(state -> state.latest().time().isBefore(cutReportedUntil)
                         ? Optional.empty()
-                        : EarlyCut.of(state.index(), compactionPolicy.byBytes(state.index())));
+                        : EarlyCut.of(state, compactionPolicy.byBytes(state.index())));
         found.ifPresent(cut -> {
             cutReport = cut.describe(authorOf(cut.largest()));
             cutReportedUntil = cut.time().plus(CUT_REPORTED_FOR);
@@ -288,9 +288,12 @@ public final class History implements ReplicaObserver, AutoCloseable {
         }
     }
 
-    /** Says for an hour that the bound on bytes has dropped commits of the last week. Does not block. */
+    /** Says for an hour that the bound on bytes has dropped commits of the last week, or else that peers cannot fill a hole. Does not block. */
     public Optional<String> problem(Instant now) {
-        return now.isBefore(cutReportedUntil) ? Optional.of(cutReport) : Optional.empty();
+        Backfills filling = backfill;
+        return now.isBefore(cutReportedUntil)
+                ? Optional.of(cutReport)
+                : Optional.ofNullable(filling == null ? null : filling.commits().problem());
     }
 
     /** How many steps wait to be taken in. */
@@ -410,9 +413,14 @@ public final class History implements ReplicaObserver, AutoCloseable {
 
     /** Returns the stored size of the commits that {@link #at(String, long)} would read. */
     public long recordBytesAt(String namespace, long revision) {
-        return historyStore.look(state -> state.index().firstChangesAfter(namespace, revision).keySet().stream()
-                .mapToLong(each -> state.index().body(each).length())
-                .sum());
+        return historyStore.look(state ->
+                state
+                        .index()
+                        .firstChangesAfter(
+                                namespace, Math.max(revision, state.index().base()))
+                        .stream()
+                        .mapToLong(each -> state.index().body(each).length())
+                        .sum());
     }
 
     /** Returns the last commits of all namespaces, newest first, without reading them. */
@@ -439,9 +447,8 @@ public final class History implements ReplicaObserver, AutoCloseable {
         if (!isOn()) {
             return Optional.empty();
         }
-        Optional<CommitStamp> stamp = historyStore.look(state -> Optional.of(state.index())
-                .filter(index -> revision > index.base() && revision <= index.last())
-                .map(index -> new CommitStamp(revision, index.millisOf(revision))));
+        Optional<CommitStamp> stamp = historyStore.look(state -> state.stretchOf(revision)
+                .map(stretch -> new CommitStamp(revision, stretch.index().millisOf(revision))));
         return stamp.flatMap(kept -> reads.scan(kept, action));
     }
 

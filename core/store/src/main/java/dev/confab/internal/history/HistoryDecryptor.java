@@ -69,7 +69,7 @@ public final class HistoryDecryptor {
         }
         List<PastCommit> commits =
                 stored.commits().stream().map(commit -> open(namespace, commit)).toList();
-        return new HistoryPage(commits, stored.next(), stored.oldestReadable());
+        return Holes.attach(new HistoryPage(commits, stored.next(), stored.oldestReadable()), stored.holes());
     }
 
     private PastCommit open(String namespace, PastCommit stored) {

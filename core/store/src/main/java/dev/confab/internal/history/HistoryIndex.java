@@ -1,5 +1,6 @@
 package dev.confab.internal.history;
 
+import dev.confab.gossip.wire.Epoch;
 import dev.confab.history.HistoryOptions;
 import dev.confab.history.HistoryRange;
 import dev.confab.internal.state.Commit;
@@ -9,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +34,7 @@ final class HistoryIndex {
     private RecordLocation baseBody = RecordLocation.NONE;
     private long weight;
     private boolean awaitsEarlier;
+    private Epoch firstEpoch = Epoch.NONE;
 
     HistoryIndex(HistoryOptions options, boolean isOnDisk) {
         this.alone = Bounds.plusEighths(options, 8);
@@ -50,6 +51,7 @@ final class HistoryIndex {
         baseMillis = timeMillis;
         baseBody = RecordLocation.NONE;
         awaitsEarlier = false;
+        firstEpoch = Epoch.NONE;
     }
 
     /** Commits from before the first one may come: until they do, or do not, none goes for being needed by no namespace. */
@@ -82,6 +84,7 @@ final class HistoryIndex {
         }
         List<NamespaceIndex> changed = namespaces.add(commit);
         rollbacks.add(commit);
+        firstEpoch = firstEpoch.equals(Epoch.NONE) ? commit.head().epoch() : firstEpoch;
         IndexEntry slot = new IndexEntry(commit.time().toEpochMilli(), NamespaceIndex.toArray(changed), body);
         slots.add(slot);
         weight += slot.weight();
@@ -124,6 +127,7 @@ final class HistoryIndex {
         }
         List<NamespaceIndex> changed = namespaces.addFirst(commit, alone.commitsMax());
         rollbacks.addFirst(commit);
+        firstEpoch = commit.head().epoch();
         IndexEntry slot = new IndexEntry(timeMillis, NamespaceIndex.toArray(changed), body);
         changed.stream().filter(namespace -> namespace.floor() >= base).forEach(namespace -> slot.release());
         slots.addFirst(slot);
@@ -272,9 +276,15 @@ final class HistoryIndex {
         return rollbacks.of(name);
     }
 
-    /** By revision, the keys of that namespace that were changed for the first time after that one. */
-    TreeMap<Long, List<String>> firstChangesAfter(String name, long revision) {
-        return namespaces.firstChangesAfter(name, revision);
+    /** The commits that changed some key of that namespace for the first time after that revision, oldest first. */
+    List<Long> firstChangesAfter(String name, long revision) {
+        NamespaceIndex namespace = namespaces.of(name);
+        return namespace == null ? List.of() : namespace.firstChangesAfter(revision);
+    }
+
+    /** The epoch of the oldest commit that it has had since it began. */
+    Epoch firstEpoch() {
+        return firstEpoch;
     }
 
     /** The last revision whose commit was made by then; one before {@link #base} where none was. */

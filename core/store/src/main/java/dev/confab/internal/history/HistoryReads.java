@@ -13,15 +13,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +52,12 @@ final class HistoryReads {
     }
 
     private PastView at(String namespace, long revision, RecordReader reading) throws IOException {
+        Optional<BeforeHole> earlier = history.look(state -> BeforeHole.of(state, namespace, revision, reading));
+        Optional<Namespace> inferred =
+                earlier.isEmpty() ? Optional.empty() : earlier.get().read(reading);
+        if (inferred.isPresent()) {
+            return PastViewAccess.VIEW.get().create(namespace, revision, inferred.get());
+        }
         AtRevision found = history.look(historyState -> AtRevision.of(historyState, namespace, revision, reading));
         StoredLabelSnapshots.Copy labelled = found.labelled();
         Namespace then = labelled == null
@@ -62,9 +66,8 @@ final class HistoryReads {
         return PastViewAccess.VIEW.get().create(namespace, revision, then);
     }
 
-    /** @param labelled null where the index leads there; then what changed since, by the first commits that did it */
-    private record AtRevision(
-            Namespace present, NavigableMap<Long, List<String>> changed, StoredLabelSnapshots.@Nullable Copy labelled) {
+    /** @param labelled null where the index leads there; then the first commits that changed each key since */
+    private record AtRevision(Namespace present, List<Long> changed, StoredLabelSnapshots.@Nullable Copy labelled) {
 
         static AtRevision of(HistoryState historyState, String namespace, long revision, RecordReader reading) {
             long oldest = historyState.oldestReadable(namespace);
@@ -72,9 +75,9 @@ final class HistoryReads {
                     ? historyState.labelSnapshots().copies().of(new LabelSnapshot.Place(namespace, revision))
                     : null;
             historyState.requireReadable(namespace, revision, labelled == null ? oldest : revision);
-            NavigableMap<Long, List<String>> changed =
-                    labelled == null ? historyState.index().firstChangesAfter(namespace, revision) : new TreeMap<>();
-            reading.take(historyState.index(), changed.keySet());
+            List<Long> changed =
+                    labelled == null ? historyState.index().firstChangesAfter(namespace, revision) : List.of();
+            reading.take(historyState.index(), changed);
             return new AtRevision(historyState.latest().namespace(namespace), changed, labelled);
         }
     }
@@ -86,7 +89,7 @@ final class HistoryReads {
                     history.look(historyState -> OfNamespace.of(historyState, namespace, key, range, reading));
             Part part = Part.of(range, found.revisions());
             List<PastCommit> commits = reading.commits(namespace, key, part.revisions(), found.rollbacks());
-            return new HistoryPage(commits, part.next(), found.oldest());
+            return Holes.attach(new HistoryPage(commits, part.next(), found.oldest()), holesIn(range, part));
         });
     }
 
@@ -98,13 +101,13 @@ final class HistoryReads {
                 @Nullable String key,
                 HistoryRange range,
                 RecordReader reading) {
-            NamespaceIndex index = historyState.index().namespace(namespace);
-            List<Long> revisions = index == null ? List.of() : index.newestFirst(key, range);
-            reading.take(historyState.index(), revisions);
-            return new OfNamespace(
-                    historyState.oldestReadable(namespace),
-                    revisions,
-                    historyState.index().rollbacks(namespace));
+            List<Long> revisions = historyState.newestFirst(namespace, key, range);
+            reading.take(historyState, revisions);
+            List<Rollbacks.Made> rollbacks = historyState.stretches().stream()
+                    .flatMap(stretch -> stretch.index().rollbacks(namespace).stream())
+                    .sorted(Comparator.comparingLong(Rollbacks.Made::revision))
+                    .toList();
+            return new OfNamespace(historyState.oldestReadable(namespace), revisions, rollbacks);
         }
     }
 
@@ -118,32 +121,32 @@ final class HistoryReads {
             long after = part.next().map(HistoryRange::upTo).orElse(range.after());
             entries.addAll(rejectedRequests.between(after, range.upTo()));
             entries.sort(AuditEntries.NEWEST_FIRST);
-            return new AuditPage(entries, part.next(), found.oldest());
+            return Holes.attach(new AuditPage(entries, part.next(), found.oldest()), holesIn(range, part));
         });
     }
 
+    /** Those that the page spans. */
+    private List<HistoryRange> holesIn(HistoryRange range, Part part) {
+        long after = part.next().map(HistoryRange::upTo).orElse(range.after());
+        return history.look(HistoryState::holes).stream()
+                .filter(hole -> hole.after() < range.upTo() && hole.upTo() > after)
+                .toList();
+    }
+
     List<Integer> recordBytes(@Nullable String namespace, @Nullable String key, HistoryRange range) {
-        return history.look(historyState -> {
-            HistoryIndex index = historyState.index();
-            return revisions(index, namespace, key, range)
-                    .map(revision -> index.body(revision).length())
+        return history.look(state -> {
+            List<Stretch> stretches = state.stretches();
+            return state.newestFirst(namespace, key, range).stream()
+                    .limit(range.commitsMax())
+                    .map(revision -> HistoryState.body(stretches, revision).length())
                     .toList();
         });
     }
 
     List<Long> revisions(String namespace, @Nullable String key, HistoryRange range) {
-        return history.look(
-                state -> revisions(state.index(), namespace, key, range).toList());
-    }
-
-    private static Stream<Long> revisions(
-            HistoryIndex index, @Nullable String namespace, @Nullable String key, HistoryRange range) {
-        List<Long> revisions = namespace == null
-                ? index.newestFirst(range)
-                : Optional.ofNullable(index.namespace(namespace))
-                        .map(own -> own.newestFirst(key, range))
-                        .orElse(List.of());
-        return revisions.stream().limit(range.commitsMax());
+        return history.look(state -> state.newestFirst(namespace, key, range).stream()
+                .limit(range.commitsMax())
+                .toList());
     }
 
     List<CommitStamp> lastCommits(int max) {
@@ -154,21 +157,22 @@ final class HistoryReads {
     }
 
     Optional<AuditEntry> scan(CommitStamp commit, Consumer<AuditChange> action) {
-        return read(STORE, unused -> RecordScan.scan(history.look(state -> body(state.index(), commit)), action));
+        return read(STORE, unused -> RecordScan.scan(history.look(state -> body(state, commit)), action));
     }
 
-    private static RecordLocation body(HistoryIndex index, CommitStamp commit) {
-        long revision = commit.revision();
-        boolean isKept =
-                revision > index.base() && revision <= index.last() && index.millisOf(revision) == commit.timeMillis();
-        return isKept ? index.body(revision) : RecordLocation.NONE;
+    private static RecordLocation body(HistoryState state, CommitStamp commit) {
+        return state.stretchOf(commit.revision())
+                .map(Stretch::index)
+                .filter(index -> index.millisOf(commit.revision()) == commit.timeMillis())
+                .map(index -> index.body(commit.revision()))
+                .orElse(RecordLocation.NONE);
     }
 
     private record OfStore(long oldest, List<Long> revisions) {
 
         static OfStore of(HistoryState historyState, HistoryRange range, RecordReader reading) {
-            List<Long> revisions = historyState.index().newestFirst(range);
-            reading.take(historyState.index(), revisions);
+            List<Long> revisions = historyState.newestFirst(null, null, range);
+            reading.take(historyState, revisions);
             return new OfStore(historyState.index().base(), revisions);
         }
     }

@@ -7,6 +7,7 @@ import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -14,12 +15,15 @@ import java.util.stream.Stream;
 
 /**
  * The files of a history, one behind the other without a gap: what is dropped is dropped from the front, a file at a time.
+ * Files that do not lead to the others are moved to the subdirectory {@code kept}, which earlier releases ignore.
  * Confined to the history's write lock; blocks on the disk.
  */
 final class HistorySegments {
 
     /** How many files a history at its bound has, about. */
     static final int SEGMENTS = 16;
+
+    private static final String KEPT = "kept";
 
     private static final Log log = Log.of(HistorySegments.class);
 
@@ -28,6 +32,7 @@ final class HistorySegments {
     private final Path awaited;
     private final int segmentBytes;
     private final List<SegmentFile> files = new ArrayList<>();
+    private final List<Path> newlyKept = new ArrayList<>();
     private long writtenBytes;
 
     HistorySegments(PeerId node, Path directory, long bytesMax) {
@@ -69,7 +74,9 @@ final class HistorySegments {
         while (end >= 0 && !run.get(end).hasHead()) {
             end--;
         }
+        newlyKept.addAll(paths(directory.resolve(KEPT), SegmentFile.SUFFIX));
         if (end < 0) {
+            keepOthers();
             return false;
         }
         SegmentFile first = run.get(0).file();
@@ -77,7 +84,7 @@ final class HistorySegments {
         for (SegmentScan segmentScan : run.subList(0, end + 1)) {
             files.add(read(segmentScan.path(), head.revision(), reader));
         }
-        deleteOthers();
+        keepOthers();
         return true;
     }
 
@@ -91,6 +98,7 @@ final class HistorySegments {
             }
         });
         if (cutAt[0] > 0) {
+            newlyKept.add(Files.copy(path, keptPath(path))); // a snapshot may skip what is cut off
             file.cut(cutAt[0], (int) (upTo - file.base()));
         } else if (!file.isWhole()) {
             file.cutToLength();
@@ -134,7 +142,7 @@ final class HistorySegments {
             SegmentScan segmentScan = SegmentScan.of(paths.get(i), head);
             if (!segmentScan.isUsableBefore(run.isEmpty() ? null : run.get(0))) {
                 log.warn(
-                        "[{}] drops its history up to the file {}, which is damaged or does not lead to the next one ({}); check"
+                        "[{}] its history has a hole after the file {}, which is damaged or does not lead to the next one ({}); check"
                                 + " that disk, other nodes may have more",
                         node,
                         segmentScan.path(),
@@ -186,11 +194,11 @@ final class HistorySegments {
         return file.places(bodies);
     }
 
-    /** Deletes what lies there of an earlier history, unless this one has begun. */
+    /** Moves away what lies there of an earlier history, unless this one has begun. */
     void beginIfEmpty() throws IOException {
         if (files.isEmpty()) {
             Files.createDirectories(directory);
-            deleteOthers();
+            keepOthers();
         }
     }
 
@@ -235,14 +243,23 @@ final class HistorySegments {
     }
 
     /** What is on disk leads nowhere: the next {@link #append} begins anew. */
-    void forget() {
+    void forget() throws IOException {
         files.clear();
+        keepOthers();
+    }
+
+    /** Returns the kept files that were found or moved there since the last call. */
+    List<Path> takeNewlyKept() {
+        List<Path> taken = List.copyOf(newlyKept);
+        newlyKept.clear();
+        return taken;
     }
 
     /** Deletes all commits. */
     void clear() throws IOException {
         forget();
-        deleteOthers();
+        takeNewlyKept();
+        delete(paths(directory.resolve(KEPT), SegmentFile.SUFFIX));
     }
 
     /** Deletes the files of which all records are up to that revision, but for the last one. */
@@ -254,14 +271,24 @@ final class HistorySegments {
     }
 
     /** Newest first: a crash in between leaves files without a gap, or none. */
-    private void deleteOthers() throws IOException {
+    private void keepOthers() throws IOException {
         List<Path> stay = files.stream().map(SegmentFile::path).toList();
         List<Path> found = paths();
         for (int i = found.size() - 1; i >= 0; i--) {
             if (!stay.contains(found.get(i))) {
-                Files.deleteIfExists(found.get(i));
+                newlyKept.add(Files.move(found.get(i), keptPath(found.get(i)), StandardCopyOption.ATOMIC_MOVE));
             }
         }
+    }
+
+    /** Files of several histories may begin at one revision. */
+    private Path keptPath(Path file) throws IOException {
+        Path kept = Files.createDirectories(directory.resolve(KEPT));
+        return Stream.iterate(0, number -> number + 1)
+                .map(number -> kept.resolve(number + "-" + file.getFileName()))
+                .filter(path -> !Files.exists(path))
+                .findFirst()
+                .orElseThrow();
     }
 
     private List<Path> paths() throws IOException {

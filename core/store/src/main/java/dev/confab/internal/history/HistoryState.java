@@ -2,15 +2,20 @@ package dev.confab.internal.history;
 
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.history.HistoryGoneException;
 import dev.confab.history.HistoryOptions;
+import dev.confab.history.HistoryRange;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.CompactionRevisions;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.text.Log;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a history knows: its index, the labelled copies, and the state to which they lead. Takes in what the node applied. Confined
@@ -22,6 +27,7 @@ final class HistoryState {
 
     private final PeerId node;
     private final HistoryIndex index;
+    private final KeptCommits kept;
     private final LabelSnapshots labelSnapshots;
     private State latest;
     private long generation;
@@ -37,6 +43,7 @@ final class HistoryState {
     HistoryState(PeerId node, HistoryOptions options, State initial, boolean isOnDisk) {
         this.node = node;
         this.index = new HistoryIndex(options, isOnDisk);
+        this.kept = new KeptCommits(options);
         this.labelSnapshots = new LabelSnapshots(
                 node, options.bytesMax(), name -> latest().census().tenantOf(SystemNamespaces.subject(name)));
         this.latest = initial;
@@ -45,6 +52,55 @@ final class HistoryState {
 
     HistoryIndex index() {
         return index;
+    }
+
+    KeptCommits kept() {
+        return kept;
+    }
+
+    /** All that can be read, newest first. The first is that of {@link #index}. */
+    List<Stretch> stretches() {
+        return kept.stretches(index, latest);
+    }
+
+    /** Where that commit lies; that before the first of a stretch is good for its head only. */
+    static RecordLocation body(List<Stretch> stretches, long revision) {
+        return stretches.stream()
+                .filter(stretch -> revision >= stretch.after() && revision <= stretch.upTo())
+                .map(stretch -> stretch.index().body(revision))
+                .filter(body -> !(body instanceof RecordLocation.Gone))
+                .findFirst()
+                .orElse(RecordLocation.NONE);
+    }
+
+    Optional<Stretch> stretchOf(long revision) {
+        return stretches().stream().filter(stretch -> stretch.has(revision)).findFirst();
+    }
+
+    /** The revisions in that range, newest first, one more than it allows if there are more; of all, of a namespace, or of its key. */
+    List<Long> newestFirst(@Nullable String namespace, @Nullable String key, HistoryRange range) {
+        List<Long> found = new ArrayList<>();
+        long floor = namespace == null || kept.isEmpty() ? 0 : CompactionRevisions.of(latest, namespace);
+        for (Stretch stretch : stretches()) {
+            HistoryRange part = range.after(Math.max(range.after(), Math.max(floor, stretch.after())))
+                    .upTo(Math.min(range.upTo(), stretch.upTo()));
+            NamespaceIndex own = namespace == null ? null : stretch.index().namespace(namespace);
+            if (found.size() <= range.commitsMax() && (namespace == null || own != null)) {
+                found.addAll(own == null ? stretch.index().newestFirst(part) : own.newestFirst(key, part));
+            }
+        }
+        return found.subList(0, Math.min(found.size(), range.commitsMax() + 1));
+    }
+
+    /** The commits that are missing between others, newest first. */
+    List<HistoryRange> holes() {
+        List<Stretch> stretches = stretches();
+        return IntStream.range(1, stretches.size())
+                .mapToObj(i -> HistoryRange.last(1)
+                        .after(stretches.get(i).upTo())
+                        .upTo(stretches.get(i - 1).after()))
+                .filter(hole -> hole.after() < hole.upTo())
+                .toList();
     }
 
     LabelSnapshots labelSnapshots() {
@@ -78,6 +134,14 @@ final class HistoryState {
     void peersCame() {
         hasPeers = true;
         awaitEarlier();
+    }
+
+    /** A file of earlier commits was found. Peers may have what lies between, even if they had not when they were last asked. */
+    void keep(KeptCommits.Part part) {
+        kept.add(part);
+        if (hasPeers) {
+            awaitEarlier();
+        }
     }
 
     private void awaitEarlier() {
@@ -155,7 +219,7 @@ final class HistoryState {
     private void jump(State after) {
         if (latest.revision() > 0) { // a new node has lost nothing
             log.info(
-                    "[{}] its history now begins at revision={}: earlier commits did not reach this node, or waited too long for the disk",
+                    "[{}] its history lacks commits up to revision={}: they did not reach this node, or waited too long for the disk",
                     node,
                     after.revision());
         }
@@ -185,16 +249,29 @@ final class HistoryState {
                     + ", to which this node has come, was " + revision);
         }
         if (revision < oldest) {
-            throw HistoryGoneExceptionAccess.EXCEPTION.get().create(what, "revision " + revision, oldest);
+            throw gone(what, "revision " + revision, oldest);
         }
+    }
+
+    HistoryGoneException gone(String what, String asked, long oldest) {
+        List<HistoryRange> holes = holes();
+        String named = holes.isEmpty() ? asked : "it lacks " + Holes.describe(holes) + ", and " + asked;
+        return HistoryGoneExceptionAccess.EXCEPTION.get().create(what, named, oldest);
     }
 
     /** The last revision whose commit was made by then. */
     long revisionAt(String what, Instant time) {
-        long revision = index.revisionAt(time.toEpochMilli());
-        if (revision < index.base()) {
-            throw HistoryGoneExceptionAccess.EXCEPTION.get().create(what, time.toString(), index.base());
+        long end = latest.revision();
+        for (Stretch stretch : stretches()) {
+            long revision = Math.min(stretch.index().revisionAt(time.toEpochMilli()), stretch.upTo());
+            boolean isInHole = stretch.upTo() < end && stretch.index().millisOf(stretch.upTo()) < time.toEpochMilli();
+            if (revision >= stretch.after() && !isInHole) {
+                return revision;
+            } else if (isInHole) {
+                break;
+            }
+            end = stretch.after();
         }
-        return revision;
+        throw gone(what, time.toString(), index.base());
     }
 }

@@ -8,6 +8,8 @@ import dev.confab.internal.replica.DiskFailure;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -90,10 +92,46 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
         synchronized (writing) {
             if (!hasLoaded) {
                 filedGeneration = new HistoryLoader(node, lockedHistoryState, labelled).load(segments);
+                readKept(segments);
                 lockedHistoryState.change(HistoryState::followLabels);
                 hasLoaded = true;
             }
         }
+    }
+
+    /** A file that cannot be read is left for the next start, unless it is damaged. */
+    private void readKept(HistorySegments files) {
+        for (Path file : files.takeNewlyKept()) {
+            try {
+                Optional<KeptCommits.Part> part = KeptCommits.Part.read(file, options);
+                if (part.isPresent()) {
+                    lockedHistoryState.change(historyState -> historyState.keep(part.get()));
+                } else {
+                    Files.delete(file);
+                }
+            } catch (IOException e) {
+                log.warn(
+                        "[{}] could not read the earlier commits in {} ({}); check that disk",
+                        node,
+                        file,
+                        e.getMessage());
+            }
+        }
+    }
+
+    /** Forgets and deletes a kept file whose commits are damaged, or did not lead here. */
+    void dropKept(Path file) throws IOException {
+        lockedHistoryState.change(historyState -> historyState.kept().remove(file));
+        Files.deleteIfExists(file);
+    }
+
+    /** Only when the commits that were copied back are on disk. */
+    private void dropNeedlessKept(HistorySegments files) throws IOException {
+        files.delete(look(state -> state.kept().isEmpty()
+                        || (state.generation() != filedGeneration
+                                && state.index().last() > state.index().base())
+                ? List.of()
+                : state.kept().takeNeedless(state.index(), state.latest())));
     }
 
     /** The copy on disk has the first revision, and what lies here leads on from it to the second. */
@@ -140,6 +178,7 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
         synchronized (writing) {
             try {
                 writeAll(segments);
+                dropNeedlessKept(segments);
                 labelled.write(segments);
                 recovered();
             } catch (IOException | RuntimeException e) {
@@ -164,6 +203,7 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
         }
         if (!unflushedCommits.goesOn()) {
             files.forget();
+            readKept(files);
         }
         List<RecordLocation.Kept> bodies = unflushedCommits.bodies();
         if (bodies.isEmpty()) {
@@ -234,6 +274,7 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
             lockedHistoryState.change(HistoryState::followLabels);
             if (segments != null) {
                 segments.note(false);
+                dropNeedlessKept(segments);
             }
         }
     }

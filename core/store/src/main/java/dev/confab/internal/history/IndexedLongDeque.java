@@ -2,7 +2,7 @@ package dev.confab.internal.history;
 
 import java.util.Arrays;
 
-/** As {@link IndexedDeque}, of numbers that never fall. Not thread-safe. */
+/** As {@link IndexedDeque}, of numbers. Not thread-safe. */
 final class IndexedLongDeque {
 
     private static final int INITIAL = 2;
@@ -41,10 +41,13 @@ final class IndexedLongDeque {
         long first = get(0);
         head++;
         size--;
+        if (numbers.length > 2 * (size + INITIAL)) { // or each namespace would keep the room of its busiest day
+            makeRoom();
+        }
         return first;
     }
 
-    /** The index of the first number above that one; the size where there is none. */
+    /** The index of the first number above that one, if they never fall; the size if there is none. */
     int firstAbove(long number) {
         int low = 0;
         int high = size;
@@ -60,16 +63,13 @@ final class IndexedLongDeque {
     }
 
     private void makeRoom() {
-        boolean isHalfEmpty = head > numbers.length / 2;
-        long[] wider = isHalfEmpty ? numbers : Arrays.copyOf(numbers, numbers.length + numbers.length / 2 + 1);
-        System.arraycopy(numbers, head, wider, 0, size);
-        numbers = wider;
+        numbers = Arrays.copyOfRange(numbers, head, head + size + size / 4 + INITIAL);
         head = 0;
     }
 
     private void makeRoomInFront() {
-        int room = size + INITIAL;
-        long[] longer = new long[room + numbers.length];
+        int room = size / 4 + INITIAL;
+        long[] longer = new long[room + size];
         System.arraycopy(numbers, 0, longer, room, size);
         numbers = longer;
         head = room;

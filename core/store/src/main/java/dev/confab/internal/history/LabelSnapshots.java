@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,7 +37,7 @@ final class LabelSnapshots {
     private RecordReader recordReader = new RecordReader();
 
     /** A copy that is to be made out of what is now and what was replaced since, which may have to be read. */
-    record Wanted(LabelSnapshot present, NavigableMap<Long, List<String>> changed) {
+    record Wanted(LabelSnapshot present, List<Long> changed) {
 
         /** Blocks on the disk, as a rule not: labels are of what is new. */
         LabelSnapshot read(RecordReader reading) throws IOException {
@@ -150,8 +149,8 @@ final class LabelSnapshots {
         if (present.namespace().revision() <= revision) {
             hold(present);
         } else if (revision >= index.oldestReadable(namespace)) {
-            NavigableMap<Long, List<String>> changed = index.firstChangesAfter(namespace, revision);
-            recordReader.take(index, changed.keySet());
+            List<Long> changed = index.firstChangesAfter(namespace, revision);
+            recordReader.take(index, changed);
             wanted.add(new Wanted(present, changed));
         } else {
             log.debug(

@@ -3,20 +3,20 @@ package dev.confab.internal.history;
 import dev.confab.history.HistoryRange;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Map.Entry;
-import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which keys of a namespace were changed at which revisions. Confined to the history's lock. */
+/**
+ * Which keys of a namespace were changed at which revisions. A change takes eight bytes, a hash of its key, so that keys which come and go
+ * leave no objects. Confined to the history's lock.
+ */
 final class NamespaceIndex {
 
-    private final Map<String, KeyIndex> keys = new HashMap<>();
-    private final IndexedLongDeque revisions = new IndexedLongDeque();
-    private final IndexedDeque<KeyIndex> changed = new IndexedDeque<>();
+    /** The bit of a hash that marks the first change of each commit. */
+    private static final long FIRST = 1;
+
+    private final IndexedLongDeque changes = new IndexedLongDeque();
     private final IndexedLongDeque commits = new IndexedLongDeque();
     private final NamespaceIndex[] alone = {this};
     private final String name;
@@ -37,23 +37,27 @@ final class NamespaceIndex {
 
     void add(long revision, List<String> changedKeys) {
         commits.add(revision);
-        for (String key : changedKeys) {
-            KeyIndex index = keys.computeIfAbsent(key, name -> new KeyIndex(name, new IndexedLongDeque()));
-            index.revisions().add(revision);
-            revisions.add(revision);
-            changed.add(index);
+        for (int i = 0; i < changedKeys.size(); i++) {
+            changes.add(hash(changedKeys.get(i)) | (i == 0 ? FIRST : 0));
         }
     }
 
     /** Takes in a commit from before the first one. */
     void addFirst(long revision, List<String> changedKeys) {
         commits.addFirst(revision);
-        for (String key : changedKeys) {
-            KeyIndex index = keys.computeIfAbsent(key, name -> new KeyIndex(name, new IndexedLongDeque()));
-            index.revisions().addFirst(revision);
-            revisions.addFirst(revision);
-            changed.addFirst(index);
+        for (int i = changedKeys.size() - 1; i >= 0; i--) {
+            changes.addFirst(hash(changedKeys.get(i)) | (i == 0 ? FIRST : 0));
         }
+    }
+
+    /** Of 63 bits, mixed as in SplitMix64. Among a million keys, two are equal with a chance of 1 in 10 million. */
+    private static long hash(String key) {
+        long hash = key.length();
+        for (int i = 0; i < key.length(); i++) {
+            hash = (hash + 0x9e3779b97f4a7c15L + key.charAt(i)) * 0xbf58476d1ce4e5b9L;
+            hash ^= hash >>> 31;
+        }
+        return (hash * 0x94d049bb133111ebL) & ~FIRST;
     }
 
     /** How many commits there are. */
@@ -84,56 +88,39 @@ final class NamespaceIndex {
     /** Forgets the oldest commit and returns its revision. */
     long dropOldest() {
         long oldest = commits.removeFirst();
-        while (revisions.size() > 0 && revisions.get(0) == oldest) {
-            revisions.removeFirst();
-            KeyIndex key = changed.removeFirst();
-            key.revisions().removeFirst();
-            if (key.revisions().size() == 0) {
-                keys.remove(key.key());
-            }
-        }
+        do {
+            changes.removeFirst();
+        } while (changes.size() > 0 && (changes.get(0) & FIRST) == 0);
         floor = oldest;
         return oldest;
     }
 
-    /** By revision, the keys that were changed for the first time after that one. */
-    TreeMap<Long, List<String>> firstChangesAfter(long revision) {
-        TreeMap<Long, List<String>> first = new TreeMap<>();
-        int start = revisions.firstAbove(revision);
-        if (revisions.size() - start <= keys.size()) {
-            Set<KeyIndex> seen = new HashSet<>();
-            for (int i = start; i < revisions.size(); i++) {
-                if (seen.add(changed.get(i))) {
-                    put(first, revisions.get(i), changed.get(i).key());
-                }
-            }
-            return first;
+    /** The commits that changed some key for the first time after that revision, oldest first. */
+    List<Long> firstChangesAfter(long revision) {
+        Map<Long, Long> first = new HashMap<>();
+        int commit = commits.size() - 1;
+        for (int i = changes.size() - 1; commit >= 0 && commits.get(commit) > revision; i--) {
+            first.put(changes.get(i) & ~FIRST, commits.get(commit));
+            commit -= (int) (changes.get(i) & FIRST);
         }
-        for (Entry<String, KeyIndex> entry : keys.entrySet()) {
-            IndexedLongDeque ofKey = entry.getValue().revisions();
-            int index = ofKey.firstAbove(revision);
-            if (index < ofKey.size()) {
-                put(first, ofKey.get(index), entry.getKey());
-            }
-        }
-        return first;
+        return first.values().stream().distinct().sorted().toList();
     }
 
-    private static void put(TreeMap<Long, List<String>> first, long revision, String key) {
-        first.computeIfAbsent(revision, at -> new ArrayList<>(1)).add(key);
-    }
-
-    /** The revisions in that range, newest first, one more than it allows where there are more; of one key, or of all. */
+    /** The revisions in that range, newest first, one more than it allows if there are more; of one key, or of all. */
     List<Long> newestFirst(@Nullable String key, HistoryRange range) {
         List<Long> found = new ArrayList<>();
-        KeyIndex ofKey = key == null ? null : keys.get(key);
-        if (key != null && ofKey == null) {
-            return found;
-        }
-        IndexedLongDeque all = ofKey == null ? commits : ofKey.revisions();
-        int index = all.firstAbove(range.upTo()) - 1;
-        while (index >= 0 && found.size() <= range.commitsMax() && all.get(index) > range.after()) {
-            found.add(all.get(index--));
+        long wanted = key == null ? 0 : hash(key);
+        int commit = (key == null ? commits.firstAbove(range.upTo()) : commits.size()) - 1;
+        int change = changes.size();
+        for (; commit >= 0 && found.size() <= range.commitsMax() && commits.get(commit) > range.after(); commit--) {
+            boolean hasKey = key == null;
+            for (long hash = 0; key != null && (hash & FIRST) == 0; ) {
+                hash = changes.get(--change);
+                hasKey |= (hash & ~FIRST) == wanted;
+            }
+            if (hasKey && commits.get(commit) <= range.upTo()) {
+                found.add(commits.get(commit));
+            }
         }
         return found;
     }

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The index of each namespace that a commit changed which is still here. Confined to the history's lock. */
@@ -92,11 +91,5 @@ final class NamespaceIndexes {
     long floor(String name) {
         NamespaceIndex namespace = byName.get(name);
         return namespace == null ? 0 : namespace.floor();
-    }
-
-    /** By revision, the keys of that namespace that were changed for the first time after that one. */
-    TreeMap<Long, List<String>> firstChangesAfter(String name, long revision) {
-        NamespaceIndex namespace = byName.get(name);
-        return namespace == null ? new TreeMap<>() : namespace.firstChangesAfter(revision);
     }
 }

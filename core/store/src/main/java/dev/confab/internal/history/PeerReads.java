@@ -8,6 +8,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 
 /**
  * What other nodes read of a history, and what is read of this one to check what they say. Thread-safe; blocks on the disk.
@@ -29,7 +31,7 @@ final class PeerReads {
     /** The commits up to that revision, as far back as none is missing and as the bytes allow. */
     BackfillBatch earlier(BackfillBatch.Question question) throws IOException {
         try (RecordReader reading = new RecordReader()) {
-            Found found = history.look(historyState -> Found.of(historyState.index(), question, reading));
+            Found found = history.look(historyState -> Found.of(historyState, question, reading));
             if (found.revisions().isEmpty()) {
                 return BackfillBatch.NONE;
             }
@@ -55,41 +57,60 @@ final class PeerReads {
     /** @param revisions oldest first */
     private record Found(List<Long> revisions, long beforeMillis) {
 
-        static Found of(HistoryIndex index, BackfillBatch.Question question, RecordReader reading) {
-            List<Long> revisions = revisions(index, question);
-            Collections.reverse(revisions);
+        static Found of(HistoryState state, BackfillBatch.Question question, RecordReader reading) {
+            List<Stretch> stretches = state.stretches();
+            LongFunction<RecordLocation> bodies = revision -> HistoryState.body(stretches, revision);
+            // Without the head of the commit before it, nobody could tell that a commit is the right one.
+            List<Long> revisions = revisions(
+                    bodies,
+                    question,
+                    next -> isHere(bodies.apply(next)) && (next == 1 || isHere(bodies.apply(next - 1))));
             long before = revisions.isEmpty() ? 0 : revisions.get(0) - 1;
-            reading.take(index, revisions);
-            if (before > 0) {
-                reading.take(index, List.of(before));
+            reading.take(state, revisions);
+            if (before == 0) {
+                return new Found(revisions, BackfillBatch.NONE.beforeMillis());
             }
-            return new Found(revisions, before > 0 ? index.millisOf(before) : BackfillBatch.NONE.beforeMillis());
+            reading.take(state, List.of(before));
+            return new Found(
+                    revisions,
+                    state.stretchOf(before + 1).orElse(stretches.get(0)).index().millisOf(before));
         }
 
-        private static List<Long> revisions(HistoryIndex index, BackfillBatch.Question question) {
+        private static List<Long> revisions(
+                LongFunction<RecordLocation> bodies, BackfillBatch.Question question, LongPredicate isThere) {
             List<Long> newestFirst = new ArrayList<>();
             long bytesMax = Math.min(question.bytesMax(), ANSWER_BYTES_MAX);
             long bytes = 0;
-            for (long next = question.upTo(); isProvable(index, next); next--) {
-                bytes += index.body(next).length();
+            for (long next = question.upTo(); next > 0 && isThere.test(next); next--) {
+                bytes += bodies.apply(next).length();
                 if (bytes > (newestFirst.isEmpty() ? RECORD_BYTES_MAX : bytesMax)) {
                     break;
                 }
                 newestFirst.add(next);
             }
+            Collections.reverse(newestFirst);
             return newestFirst;
         }
 
-        /** Whether that commit is here, and the one before it, without whose head nobody could tell that it is the right one. */
-        private static boolean isProvable(HistoryIndex index, long revision) {
-            return isHere(index, revision) && (revision == 1 || isHere(index, revision - 1));
+        private static boolean isHere(RecordLocation body) {
+            return !(body instanceof RecordLocation.Gone);
         }
+    }
 
-        private static boolean isHere(HistoryIndex index, long revision) {
-            return revision > 0
-                    && revision >= index.base()
-                    && revision <= index.last()
-                    && !(index.body(revision) instanceof RecordLocation.Gone);
+    /** The commits of a kept file up to that revision. They need no proof, so the head before them has only its revision. */
+    BackfillBatch kept(KeptCommits.Part part, long upTo) throws IOException {
+        HistoryIndex index = part.index();
+        long from = Math.min(index.base(), upTo - 1);
+        List<Long> revisions =
+                Found.revisions(index::body, new BackfillBatch.Question(upTo, ANSWER_BYTES_MAX), next -> next > from);
+        List<Long> some = revisions.isEmpty() ? List.of(upTo) : revisions;
+        long before = some.get(0) - 1;
+        try (RecordReader reading = new RecordReader()) {
+            reading.take(index, some);
+            return new BackfillBatch(
+                    new Head(Head.EMPTY.epoch(), before, Head.EMPTY.chain()),
+                    before == 0 ? 0 : index.millisOf(before),
+                    reading.bytes(some));
         }
     }
 

@@ -18,12 +18,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,17 +44,20 @@ final class RecordReader implements AutoCloseable {
         revisions.forEach(revision -> bodies.put(revision, index.body(revision)));
     }
 
-    /** The values that those keys had before the commits by whose revision they are given; null where they did not exist. */
-    Map<String, @Nullable VersionedValue> replaced(String namespace, NavigableMap<Long, List<String>> keys)
-            throws IOException {
+    /** As the other, for commits on either side of a hole. */
+    void take(HistoryState state, Collection<Long> revisions) {
+        List<Stretch> stretches = state.stretches();
+        revisions.forEach(revision -> bodies.put(revision, HistoryState.body(stretches, revision)));
+    }
+
+    /** The value that each key of the namespace had before the first of those commits that changed it; null if it did not exist. */
+    Map<String, @Nullable VersionedValue> replaced(String namespace, List<Long> oldestFirst) throws IOException {
         Map<String, @Nullable VersionedValue> old = new HashMap<>();
-        for (Map.Entry<Long, List<String>> entry : keys.entrySet()) {
-            Decoded read = read(entry.getKey());
-            Set<String> wanted = new HashSet<>(entry.getValue());
-            List<Change> changes = read.commitRecord().commit().changes();
+        for (long revision : oldestFirst) {
+            Decoded read = read(revision);
             for (int i : read.grouped().in(namespace)) {
-                String key = changes.get(i).key();
-                if (wanted.contains(key)) {
+                String key = read.commitRecord().commit().changes().get(i).key();
+                if (!old.containsKey(key)) {
                     old.put(key, read.commitRecord().replaced().get(i));
                 }
             }

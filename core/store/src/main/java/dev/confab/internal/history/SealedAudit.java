@@ -25,7 +25,10 @@ public record SealedAudit(State present) {
     public AuditPage hide(AuditPage page) {
         return present.seals().isEmpty()
                 ? page
-                : new AuditPage(page.entries().stream().map(this::hide).toList(), page.next(), page.oldestReadable());
+                : Holes.attach(
+                        new AuditPage(
+                                page.entries().stream().map(this::hide).toList(), page.next(), page.oldestReadable()),
+                        page.holes());
     }
 
     public AuditEntry hide(AuditEntry entry) {

@@ -1,7 +1,6 @@
 package dev.confab.internal.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.history.Comparison;
 import dev.confab.history.HistoryGoneException;
@@ -203,13 +202,17 @@ class HistoryModelTest {
         String namespace = any(NAMESPACES);
         long oldest = shop.history().oldestReadable(namespace);
         long revision = random.nextLong(shop.revision() + 1);
-        if (revision < oldest) {
-            assertThatThrownBy(() -> shop.history().at(namespace, revision))
-                    .isInstanceOf(HistoryGoneException.class)
-                    .hasMessageContaining("back to revision " + oldest);
+        PastView view;
+        try {
+            view = shop.history().at(namespace, revision);
+        } catch (HistoryGoneException e) {
+            assertThat(revision).isLessThan(oldest);
+            assertThat(e).hasMessageContaining("back to revision " + oldest);
             return;
         }
-        PastView view = shop.history().at(namespace, revision);
+        assertThat(revision >= oldest || jumps)
+                .as("what lies before a hole may be worked out")
+                .isTrue();
         assertThat(view.toMap())
                 .as("seed %d: %s at %d of %d", seed, namespace, revision, shop.revision())
                 .isEqualTo(shop.mapAt(namespace, revision));
@@ -236,10 +239,15 @@ class HistoryModelTest {
             read.addAll(found.commits());
             range = found.next().orElse(null);
         }
+        read.forEach(commit -> checkCommit(shop, namespace, key, commit));
+        long oldest = shop.history().oldestReadable(namespace);
+        boolean isPastHole = jumps && read.removeIf(commit -> commit.revision() <= oldest);
         List<Long> expected = revisions(shop, namespace, key, upTo, read.size() + 1);
         assertThat(read).extracting(PastCommit::revision).isEqualTo(expected.subList(0, read.size()));
-        assertThat(range == null).isEqualTo(read.size() == expected.size());
-        read.forEach(commit -> checkCommit(shop, namespace, key, commit));
+        boolean hasAll = read.size() == expected.size();
+        if (!jumps || !hasAll || isPastHole) {
+            assertThat(range == null || isPastHole).isEqualTo(hasAll);
+        }
     }
 
     private static List<Long> revisions(Shop shop, String namespace, String key, long upTo, int atMost) {
@@ -306,7 +314,7 @@ class HistoryModelTest {
     }
 
     private List<Path> files() {
-        try (Stream<Path> all = Files.list(directory)) {
+        try (Stream<Path> all = Files.walk(directory).filter(Files::isRegularFile)) {
             return all.sorted().toList();
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);

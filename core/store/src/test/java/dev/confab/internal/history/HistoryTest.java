@@ -182,7 +182,7 @@ class HistoryTest {
     }
 
     @Test
-    void shouldBeginAnewAfterASnapshot() {
+    void shouldKeepWhatItHadBeforeASnapshot() {
         // given
         Shop shop = onDisk();
         long before = shop.put(ORDERS, "key", "one");
@@ -198,7 +198,8 @@ class HistoryTest {
         // then
         assertThat(shop.history().oldestReadable(ORDERS)).isEqualTo(jumped);
         assertThat(shop.history().at(ORDERS, jumped).get("key")).contains("two");
-        assertThatThrownBy(() -> shop.history().at(ORDERS, before)).isInstanceOf(HistoryGoneException.class);
+        assertThat(shop.history().at(ORDERS, before).get("key")).contains("one");
+        assertThatThrownBy(() -> shop.history().at(ORDERS, before + 1)).isInstanceOf(HistoryGoneException.class);
     }
 
     @Test

@@ -24,7 +24,10 @@ public interface HistoryMessages {
             @Json.Flag boolean sealed,
             List<ChangeView> changes) {}
 
-    record CommitPage(@Json.Flag boolean sealed, List<CommitView> commits, Optional<Long> next) {}
+    record CommitPage(@Json.Flag boolean sealed, List<CommitView> commits, List<Hole> holes, Optional<Long> next) {}
+
+    /** The first and the last of some commits that the node lacks, although it has older ones. */
+    record Hole(long from, long to) {}
 
     record CommitView(
             long revision,
@@ -42,7 +45,7 @@ public interface HistoryMessages {
     /** The other namespaces of a commit: the names of those that the caller may read, and the number of the rest. */
     record SharedCommit(long revision, List<String> namespaces, long unreadable) {}
 
-    record AuditView(List<AuditedCommit> commits, Optional<Long> next) {}
+    record AuditView(List<AuditedCommit> commits, List<Hole> holes, Optional<Long> next) {}
 
     record AuditedCommit(
             long revision, Instant time, String author, String node, String reason, List<AuditChange> changes) {}
