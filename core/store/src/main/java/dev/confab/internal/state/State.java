@@ -44,6 +44,9 @@ public final class State {
     /** See {@link Tombstones}; -1 if no commit led here. */
     private volatile long spareTombstones = -1;
 
+    /** Whether the last commit pruned tombstones, possibly of namespaces that it did not change. */
+    private volatile boolean isPruned;
+
     public State(Head head, Instant time, ClusterSettings settings, PersistentMap<Namespace> namespaces, long bytes) {
         this.head = head;
         this.time = time;
@@ -168,6 +171,7 @@ public final class State {
                 new State(commit.head(), commit.time(), commit.settings().orElse(settings), edited.build(), newBytes);
         if (spare > Tombstones.SPARE_MAX && next.settings.version() >= Rules.TOMBSTONES) {
             next = new State(next.head, next.time, next.settings, Tombstones.pruned(next), newBytes);
+            next.isPruned = true;
             spare = Tombstones.spare(next);
         }
         next.spareTombstones = spare;
@@ -216,6 +220,13 @@ public final class State {
      */
     public State showing(State base, Map<String, Namespace> replacements) {
         PersistentMap.Edit<Namespace> shown = base.namespaces.edit();
+        if (isPruned) {
+            base.forEachNamespace((name, old) -> {
+                if (old.tombstones() != namespace(name).tombstones()) {
+                    shown.put(name, namespace(name).withValuesOf(old));
+                }
+            });
+        }
         replacements.forEach(shown::put);
         State state = new State(head, time, settings, shown.build(), bytes);
         state.seals = seals();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.internal.state.codec.StateCodec;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -52,6 +53,21 @@ final class TombstonesTest {
         }
 
         assertThat(StateCodec.encode(follower)).isEqualTo(StateCodec.encode(state()));
+    }
+
+    @Test
+    void shouldBoundThoseOfTheStateThatADecryptingNodeShows() {
+        State stored = state();
+        State shown = stored;
+        for (int day = 0; day < DAYS; day++) {
+            String name = "busy/" + day;
+            for (Commit commit : churn(name, KEYS)) {
+                stored = stored.apply(commit);
+                shown = stored.showing(shown, Map.of(name, stored.namespace(name)));
+            }
+        }
+
+        assertThat(Tombstones.spare(shown)).isEqualTo(Tombstones.spare(stored));
     }
 
     @Test
