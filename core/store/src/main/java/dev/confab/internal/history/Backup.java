@@ -46,7 +46,7 @@ public record Backup(State state, long base, long baseMillis, List<byte[]> recor
     public void writeHistory(Path directory, PeerId node, HistoryOptions options) throws IOException {
         HistorySegments.requireKnownFormats(directory);
         HistorySegments segments = new HistorySegments(node, directory, options.bytesMax());
-        segments.beginIfEmpty(); // also for a backup without history: the node would follow the commits that are there
+        segments.clear(); // also for a backup without history: the node would follow the commits that are there
         for (LabelSnapshot labelSnapshot : labelled) {
             segments.write(labelSnapshot);
         }

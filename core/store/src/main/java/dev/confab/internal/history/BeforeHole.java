@@ -29,9 +29,7 @@ record BeforeHole(String namespace, long revision, long end, boolean isWhole, Na
 
     /** Empty unless the revision lies before the present history, and the commits from it to a hole are there. Called with the lock held. */
     static Optional<BeforeHole> of(HistoryState state, String namespace, long revision, RecordReader reading) {
-        if (revision >= state.index().base()
-                || revision < CompactionRevisions.of(state.latest(), namespace)
-                || state.labelSnapshots().copies().of(new LabelSnapshot.Place(namespace, revision)) != null) {
+        if (!state.isOnlyKept(namespace, revision) || revision < CompactionRevisions.of(state.latest(), namespace)) {
             return Optional.empty();
         }
         List<HistoryRange> holes = state.holes();

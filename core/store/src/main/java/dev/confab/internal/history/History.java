@@ -350,7 +350,11 @@ public final class History implements ReplicaObserver, AutoCloseable {
         return reads.at(revisions);
     }
 
-    /** The {@link OrderRecords} of that namespace at that revision. None if they are gone, as for a label from before the first order. */
+    /**
+     * The {@link OrderRecords} of that namespace at that revision. None if they are gone, as for a label from before the first order.
+     *
+     * @throws HistoryGoneException if a hole of the history hides them
+     */
     public Map<String, String> orderAt(State present, String namespace, long revision) {
         Namespace records = OrderRecords.of(present, namespace);
         try {
@@ -358,6 +362,9 @@ public final class History implements ReplicaObserver, AutoCloseable {
                     ? records.toMap()
                     : at(SystemNamespaces.order(namespace), revision).toMap();
         } catch (HistoryGoneException e) {
+            if (historyStore.look(state -> state.isOnlyKept(namespace, revision))) {
+                throw e;
+            }
             return Map.of();
         }
     }

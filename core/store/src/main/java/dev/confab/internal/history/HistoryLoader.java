@@ -19,7 +19,7 @@ record HistoryLoader(PeerId node, LockedHistoryState lockedHistoryState, LabelSn
         State latest = lockedHistoryState.lookBack(HistoryState::latest);
         try {
             labelled.load(files);
-            if (files.load(latest.head(), reader(files.awaitsEarlier()))) {
+            if (files.load(latest.head(), reader())) {
                 return lockedHistoryState.lookBack(HistoryState::generation);
             }
             if (latest.revision() > 0) {
@@ -40,11 +40,11 @@ record HistoryLoader(PeerId node, LockedHistoryState lockedHistoryState, LabelSn
         return NO_GENERATION;
     }
 
-    private HistorySegments.Reader reader(boolean wantsEarlier) {
+    private HistorySegments.Reader reader() {
         return new HistorySegments.Reader() {
 
             @Override
-            public void begin(long base, long baseMillis) {
+            public void begin(long base, long baseMillis, boolean wantsEarlier) {
                 lockedHistoryState.change(historyState -> historyState.beginAt(base, baseMillis, wantsEarlier));
             }
 

@@ -58,7 +58,7 @@ final class HistorySegments {
 
     /** Told of what is on disk: the revision before the first record, then each record, oldest first. */
     interface Reader {
-        void begin(long base, long baseMillis);
+        void begin(long base, long baseMillis, boolean wantsEarlier);
 
         void record(CommitRecord commitRecord, RecordLocation body);
     }
@@ -80,7 +80,9 @@ final class HistorySegments {
             return false;
         }
         SegmentFile first = run.get(0).file();
-        reader.begin(first.base(), first.baseMillis());
+        // Decided before the first record: later the index may begin within a file, and nothing can be put before it.
+        boolean hasOthers = !newlyKept.isEmpty() || run.size() < paths().size();
+        reader.begin(first.base(), first.baseMillis(), hasOthers || Files.exists(awaited));
         for (SegmentScan segmentScan : run.subList(0, end + 1)) {
             files.add(read(segmentScan.path(), head.revision(), reader));
         }
@@ -195,7 +197,7 @@ final class HistorySegments {
     }
 
     /** Moves away what lies there of an earlier history, unless this one has begun. */
-    void beginIfEmpty() throws IOException {
+    private void beginIfEmpty() throws IOException {
         if (files.isEmpty()) {
             Files.createDirectories(directory);
             keepOthers();
@@ -210,11 +212,6 @@ final class HistorySegments {
         } else if (!awaitsEarlier) {
             Files.deleteIfExists(awaited);
         }
-    }
-
-    /** What the last run noted. */
-    boolean awaitsEarlier() {
-        return Files.exists(awaited);
     }
 
     private SegmentFile withRoom(long from, long fromMillis) throws IOException {

@@ -136,14 +136,6 @@ final class HistoryState {
         awaitEarlier();
     }
 
-    /** A file of earlier commits was found. Peers may have what lies between, even if they had not when they were last asked. */
-    void keep(KeptCommits.Part part) {
-        kept.add(part);
-        if (hasPeers) {
-            awaitEarlier();
-        }
-    }
-
     private void awaitEarlier() {
         if (!isAgreedToGo(index.base())) {
             index.awaitEarlier();
@@ -228,6 +220,12 @@ final class HistoryState {
         generation++;
         beginAtLatest();
         labelSnapshots.jump(before, after, index);
+    }
+
+    /** Whether that revision lies before the present history, and has no labelled copy. */
+    boolean isOnlyKept(String namespace, long revision) {
+        return revision < index.base()
+                && labelSnapshots.copies().of(new LabelSnapshot.Place(namespace, revision)) == null;
     }
 
     /** The oldest revision at which that namespace can be read. */

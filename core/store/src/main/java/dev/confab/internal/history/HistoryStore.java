@@ -105,7 +105,8 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
             try {
                 Optional<KeptCommits.Part> part = KeptCommits.Part.read(file, options);
                 if (part.isPresent()) {
-                    lockedHistoryState.change(historyState -> historyState.keep(part.get()));
+                    lockedHistoryState.change(
+                            historyState -> historyState.kept().add(part.get()));
                 } else {
                     Files.delete(file);
                 }

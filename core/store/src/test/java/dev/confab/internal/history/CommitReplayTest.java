@@ -204,7 +204,7 @@ class CommitReplayTest {
         boolean isThere = new HistorySegments(Shop.NODE, moved, FEW.bytesMax())
                 .load(whole.head(), new HistorySegments.Reader() {
                     @Override
-                    public void begin(long base, long baseMillis) {
+                    public void begin(long base, long baseMillis, boolean wantsEarlier) {
                         read[0] = base;
                     }
 

@@ -8,6 +8,8 @@ import dev.confab.history.AuditEntry;
 import dev.confab.history.HistoryGoneException;
 import dev.confab.history.HistoryOptions;
 import dev.confab.history.HistoryRange;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -74,7 +77,8 @@ final class KeptCommitsTest {
             disk.pass(Duration.ofMillis(random.nextInt(300)));
             if (random.nextInt(4) == 0) {
                 disk.forget();
-                nodes.forEach(Latecomer::restart);
+                nodes.forEach(
+                        each -> each.restart(Math.max(0, each.revision() - random.nextInt(2) * random.nextInt(5))));
             }
         }
         nodes.forEach(node -> node.history().flush());
@@ -87,6 +91,47 @@ final class KeptCommitsTest {
                     .containsAll(stored.get(i))
                     .doesNotHaveDuplicates();
             assertEachRevisionIsRightOrRefused(node);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldReadRightOrRefuseWithinSmallBounds(int seed) {
+        Random random = new Random(seed);
+        for (int i = 0; i < 80; i++) {
+            String namespace = random.nextInt(3) == 0 ? "prod/billing" : ORDERS;
+            String key = "key" + random.nextInt(4);
+            if (random.nextInt(12) == 0) {
+                String compacted = random.nextInt(3) == 0 ? SystemNamespaces.ALL_NAMESPACES : ORDERS;
+                shop.put(SystemNamespaces.COMPACTIONS, compacted, Long.toString(shop.revision() / 2));
+            } else if (random.nextInt(4) == 0
+                    && shop.mapAt(namespace, shop.revision()).containsKey(key)) {
+                shop.remove(namespace, key);
+            } else {
+                shop.put(namespace, key, i + "x".repeat(random.nextInt(2_000)));
+            }
+        }
+        HistoryOptions small =
+                HistoryOptions.DEFAULT.commits(3 + random.nextInt(30)).bytes(64 << 10);
+        List<Latecomer> nodes = IntStream.range(0, 2)
+                .mapToObj(i -> new Latecomer(shop, directory.resolve("node" + i), small, disk, peers))
+                .toList();
+        nodes.forEach(node -> peers.with(
+                "node" + nodes.indexOf(node), question -> node.history().answer(question)));
+        while (nodes.stream().anyMatch(node -> node.revision() < shop.revision())) {
+            Latecomer node = nodes.get(random.nextInt(nodes.size()));
+            long target = Math.min(shop.revision(), node.revision() + 1 + random.nextInt(8));
+            boolean isSnapshot = random.nextInt(3) == 0 && target > node.revision();
+            (isSnapshot ? node.jumpTo(target) : node.follow(target)).history().flush();
+            disk.pass(random.nextInt(8) == 0 ? LONG : Duration.ofMillis(random.nextInt(300)));
+            if (isSnapshot || target == shop.revision()) {
+                assertEachRevisionIsRightOrRefused(node);
+            }
+            node.history().audit(ALL);
+            if (random.nextInt(4) == 0) {
+                disk.forget();
+                nodes.forEach(each -> each.restart(Math.max(0, each.revision() - random.nextInt(3))));
+            }
         }
     }
 
@@ -182,8 +227,54 @@ final class KeptCommitsTest {
                 .isEmpty();
     }
 
+    @Test
+    void shouldKeepItsFilesAfterAStartFromAnOlderCopy() {
+        fill(30);
+        peers.with("shop", shop.history());
+        Latecomer late = node("late").follow(20);
+        late.history().flush();
+
+        late.restart(15);
+        disk.pass(SOON);
+        late.follow(30).history().flush();
+
+        assertThat(late.commits(ORDERS)).hasSize(29);
+        late.restart();
+        assertThat(late.commits(ORDERS)).hasSize(29);
+    }
+
+    @Test
+    void shouldRefuseAnOrderThatAHoleHides() {
+        String order = SystemNamespaces.order(ORDERS);
+        shop.put(order, "0", "first");
+        fill(12);
+        shop.put(order, "0", "second");
+        fill(30);
+        Latecomer late = node("late").jumpTo(2).follow(10);
+        late.history().flush();
+        late.jumpTo(20).follow(30).history().flush();
+
+        assertThat(late.history().at(ORDERS, 7).toMap()).isEqualTo(shop.mapAt(ORDERS, 7));
+        State withOrders = State.EMPTY.showing(shop.stateAt(30), Map.of()); // the shop's rules are too old for them
+        assertThatThrownBy(() -> late.history().orderAt(withOrders, ORDERS, 7))
+                .isInstanceOf(HistoryGoneException.class);
+    }
+
+    @Test
+    void shouldKeepNothingOfTheHistoryThatARestoreReplaces() throws IOException {
+        fill(10);
+        Backup backup = shop.history().backup();
+        fill(30);
+        withHole(15, 20).history().close();
+
+        backup.writeHistory(directory.resolve("late"), Shop.NODE, HistoryOptions.DEFAULT);
+
+        assertThat(HistorySegments.paths(directory.resolve("late/kept"), SegmentFile.SUFFIX))
+                .isEmpty();
+    }
+
     private void assertEachRevisionIsRightOrRefused(Latecomer node) {
-        for (long revision = 1; revision <= shop.revision(); revision++) {
+        for (long revision = 1; revision <= node.revision(); revision++) {
             try {
                 assertThat(node.history().at(ORDERS, revision).toMap())
                         .as("revision %d", revision)
