@@ -78,7 +78,8 @@ record BeforeHole(String namespace, long revision, long end, boolean isWhole, Na
                 VersionedValue old = record.replaced().get(i);
                 if (!change.namespace().equals(namespace)) {
                     continue;
-                } else if (each <= revision) {
+                }
+                if (each <= revision) {
                     known.put(
                             change.key(),
                             change.value()

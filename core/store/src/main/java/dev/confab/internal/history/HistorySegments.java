@@ -48,8 +48,10 @@ final class HistorySegments {
      * @throws dev.confab.internal.disk.NewerFormatException if a later release wrote one of them
      */
     static void requireKnownFormats(Path directory) throws IOException {
-        for (Path path : paths(directory, SegmentFile.SUFFIX)) {
-            SegmentFile.requireKnownFormat(path);
+        for (Path folder : List.of(directory, directory.resolve(KEPT))) {
+            for (Path path : paths(folder, SegmentFile.SUFFIX)) {
+                SegmentFile.requireKnownFormat(path);
+            }
         }
         for (Path path : paths(directory, LabelSnapshot.SUFFIX)) {
             LabelSnapshot.requireKnownFormat(path);

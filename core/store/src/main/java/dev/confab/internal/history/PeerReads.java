@@ -71,9 +71,10 @@ final class PeerReads {
                 return new Found(revisions, BackfillBatch.NONE.beforeMillis());
             }
             reading.take(state, List.of(before));
-            return new Found(
-                    revisions,
-                    state.stretchOf(before + 1).orElse(stretches.get(0)).index().millisOf(before));
+            Stretch dating = state.stretchOf(before + 1)
+                    .or(() -> state.stretchOf(before))
+                    .orElse(stretches.get(0));
+            return new Found(revisions, dating.index().millisOf(before));
         }
 
         private static List<Long> revisions(
