@@ -125,8 +125,14 @@ public final class QuotaCheck {
             }
         });
         if (!kept.equals(census.quotas())) {
-            before.namespace(SystemNamespaces.QUOTA_USE).keys().stream()
-                    .filter(prefix -> !kept.containsKey(prefix))
+            List<String> ended = new ArrayList<>();
+            before.namespace(SystemNamespaces.QUOTA_USE).forEach((prefix, use) -> {
+                if (!kept.containsKey(prefix)) {
+                    ended.add(prefix);
+                }
+            });
+            ended.stream()
+                    .sorted()
                     .forEach(prefix -> records.add(before.change(SystemNamespaces.QUOTA_USE, prefix, null)));
         }
         return records;
