@@ -49,10 +49,11 @@ final class Churn implements Harness {
                     sample.heapBytes() / MIB + " MiB",
                     "bound " + sample.boundBytes() / MIB + " MiB"));
         }
+        int many = isFull ? 1_000 : 20;
         rows.add(new Row(
-                "restart after a kill, with 1,000 quotas",
-                restart(isFull ? 1_000 : 20, scale),
-                "with 10: " + restart(10, scale)));
+                "restart after a kill, with " + many + " quotas",
+                restart(many, many, scale),
+                "with 10: " + restart(10, 10, scale) + "; with 10 and as long a log: " + restart(10, many, scale)));
         return rows;
     }
 
@@ -76,7 +77,7 @@ final class Churn implements Harness {
         }
     }
 
-    private static String restart(int quotas, Scale scale) {
+    private static String restart(int quotas, int rounds, Scale scale) {
         Path home = Directories.temporary();
         String[] arguments = {home.toString(), Ports.freeAddress(), "64"};
         DoubleStream.Builder seconds = DoubleStream.builder();
@@ -85,7 +86,7 @@ final class Churn implements Harness {
                 try (Child child = Child.start(Churn.class, arguments)) {
                     long nanos = Long.parseLong(child.line());
                     if (start == 0) {
-                        child.ask("quotas " + quotas);
+                        child.ask("quotas " + quotas + " " + rounds);
                     } else {
                         seconds.add(nanos / 1e9);
                     }
@@ -126,9 +127,12 @@ final class Churn implements Harness {
             if (words[0].equals("day")) {
                 day(voter, options, Integer.parseInt(words[1]), Integer.parseInt(words[2]));
             } else if (words[0].equals("quotas")) {
-                for (int i = 0; i < Integer.parseInt(words[1]); i++) {
-                    voter.access().quota("prod/tenant" + i, Quota.standard()).join();
-                    voter.map("prod/tenant" + i + "/orders").put("limit", "1").join();
+                for (int i = 0; i < Integer.parseInt(words[2]); i++) {
+                    String tenant = "prod/tenant" + (i % Integer.parseInt(words[1]));
+                    voter.access()
+                            .quota(tenant, Quota.standard().with(Resource.LABELS, i + 1))
+                            .join();
+                    voter.map(tenant + "/orders").put("limit", "" + i).join();
                 }
             }
             System.out.println(
