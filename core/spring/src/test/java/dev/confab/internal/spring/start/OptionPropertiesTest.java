@@ -44,7 +44,7 @@ final class OptionPropertiesTest {
 
     /** Properties that are not options of a node. */
     private static final Set<String> OF_THE_APPLICATION =
-            Set.of("namespace", "enabled", "in-memory", "initial-values", "ready-within");
+            Set.of("namespace", "enabled", "exact-values", "in-memory", "initial-values", "ready-within");
 
     @Test
     void shouldHaveAPropertyForEachOption() {
@@ -116,6 +116,7 @@ final class OptionPropertiesTest {
         assertThatThrownBy(() -> options(
                         new Recorder(Set.of("http-api.listen", "http-api.console", "http-api.login.issuer"), read)))
                 .hasMessageContaining("needs an issuer");
+        options(new Recorder(Set.of("http-api.listen", "http-api.console"), read));
         return read;
     }
 
