@@ -77,8 +77,8 @@ final class KeptCommitsTest {
             disk.pass(Duration.ofMillis(random.nextInt(300)));
             if (random.nextInt(4) == 0) {
                 disk.forget();
-                nodes.forEach(
-                        each -> each.restart(Math.max(0, each.revision() - random.nextInt(2) * random.nextInt(5))));
+                nodes.forEach(each ->
+                        each.restart(Math.max(0, each.revision() - ((long) random.nextInt(2) * random.nextInt(5)))));
             }
         }
         nodes.forEach(node -> node.history().flush());
