@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecentCommit {
 
+    /** The heap of a replaced value besides its characters: the value, its string and the string's array. */
+    private static final int VALUE_OVERHEAD_BYTES = 80;
+
     private final Head head;
     private final byte[] bytes;
     private final @Nullable VersionedValue[] replaced;
@@ -43,7 +46,7 @@ public final class RecentCommit {
             Change change = changes.get(i);
             VersionedValue old = before.namespace(change.namespace()).lookup(change.key());
             replaced[i] = old;
-            weight += old == null ? 0 : old.value().length();
+            weight += old == null ? 0 : VALUE_OVERHEAD_BYTES + old.value().length();
         }
         return new RecentCommit(commit.head(), bytes, replaced, weight, arrived);
     }

@@ -10,6 +10,7 @@ import dev.confab.internal.state.BatchItem;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.Request;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.StateMachine;
@@ -19,6 +20,7 @@ import dev.confab.model.VersionedValue;
 import dev.confab.replica.BoundExceededException;
 import dev.confab.testing.CommitHistory;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -412,6 +414,25 @@ class ReplicaTest {
         assertThat(kept).containsExactly(5L, 6L);
         assertThat(replica.after(6, Integer.MAX_VALUE)).isEmpty();
         assertThat(replica.after(7, Integer.MAX_VALUE)).contains(List.of());
+    }
+
+    @Test
+    void shouldCountTheObjectsOfSmallReplacedValues() {
+        // given room for twice the bytes of a commit that replaces 100 values of one character
+        Operation[] puts = new Operation[100];
+        for (String value : List.of("1", "2")) {
+            Arrays.setAll(puts, i -> new Operation.Put("prod/orders", "k" + i, value));
+            history.update(puts);
+        }
+        long last = history.state().revision();
+        long twice = 2L * CommitCodec.encode(history.commit(last)).length;
+        Replica replica = new Replica(PeerId.of("n"), history.stateAt(last - 1), new ReplicaLimits(100, twice, 1));
+
+        // when
+        replica.offer(history.commit(last));
+
+        // then
+        assertThat(replica.after(last - 1, Integer.MAX_VALUE)).isEmpty();
     }
 
     @Test
