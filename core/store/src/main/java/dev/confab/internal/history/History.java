@@ -260,6 +260,7 @@ public final class History implements ReplicaObserver, AutoCloseable {
     private void takeIn() {
         isScheduled.set(false);
         historyStore.copyLabelled();
+        historyStore.flushIfLarge();
         noteEarlyCut();
         overdue = historyStore.look(historyState -> compactionPolicy.in(historyState));
         Backfills filling = backfill;

@@ -31,6 +31,7 @@ final class HistoryState {
     private final LabelSnapshots labelSnapshots;
     private State latest;
     private long generation;
+    private long takenBytes;
     private boolean hasPeers;
 
     /**
@@ -52,6 +53,11 @@ final class HistoryState {
 
     HistoryIndex index() {
         return index;
+    }
+
+    /** The size of all commits that were taken in since the start. */
+    long takenBytes() {
+        return takenBytes;
     }
 
     KeptCommits kept() {
@@ -195,9 +201,9 @@ final class HistoryState {
         State before = step.before();
         Commit commit = step.commit();
         if (before != null && commit != null) {
-            index.add(
-                    commit,
-                    new RecordLocation.Kept(CommitRecord.of(before, commit).encode()));
+            byte[] record = CommitRecord.of(before, commit).encode();
+            takenBytes += record.length;
+            index.add(commit, new RecordLocation.Kept(record));
             labelSnapshots.follow(commit, step.after(), index);
             latest = step.after();
             if (index.awaitsEarlier() && isAgreedToGo(index.base())) {

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class HistoryStore implements HistoryStateAccess, CommitLog {
 
+    /** Above this, commits are written without waiting for the copy. */
+    static final long UNFLUSHED_BYTES_MAX = 1 << 20;
+
     private static final Log log = Log.of(HistoryStore.class);
     private static final long NO_COPY = Long.MAX_VALUE;
 
@@ -43,6 +46,12 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
 
     /** How many bytes had been written here when the copy was. */
     private long writtenAtCopy;
+
+    /** How many bytes had been written here when {@link #append} last reported them. */
+    private long writtenAtAppend;
+
+    /** How many bytes of commits had been taken in when the last flush began. */
+    private long takenAtFlush;
 
     private boolean hasFailed;
     private boolean isClosed;
@@ -149,11 +158,12 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
             return NOT_THERE;
         }
         synchronized (writing) {
-            long before = segments.writtenBytes();
             flush();
+            long bytes = segments.writtenBytes() - writtenAtAppend;
+            writtenAtAppend = segments.writtenBytes();
             boolean isThere = !hasFailed && isGoingOn(segments) && from >= 0 && segments.leads(from, upTo);
             isFollowing |= isThere;
-            return isThere ? segments.writtenBytes() - before : NOT_THERE;
+            return isThere ? bytes : NOT_THERE;
         }
     }
 
@@ -171,6 +181,16 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
         return look(historyState -> UnflushedCommits.isGoingOn(historyState, filedGeneration, files.last()));
     }
 
+    /** Keeps commits from piling up on the heap while the copy pauses after a slow write. The copy retries after a failure. */
+    void flushIfLarge() {
+        long taken = look(HistoryState::takenBytes);
+        synchronized (writing) {
+            if (taken - takenAtFlush > UNFLUSHED_BYTES_MAX && !hasFailed && !isClosed) {
+                flush();
+            }
+        }
+    }
+
     /** Writes what is not on disk yet. A failure is logged once; what could not be written is tried again the next time. */
     void flush() {
         if (segments == null || !options.isOn()) {
@@ -178,6 +198,7 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
         }
         synchronized (writing) {
             try {
+                takenAtFlush = look(HistoryState::takenBytes);
                 writeAll(segments);
                 dropNeedlessKept(segments);
                 labelled.write(segments);

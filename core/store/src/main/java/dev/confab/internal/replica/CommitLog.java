@@ -27,7 +27,7 @@ public interface CommitLog {
      * Brings the commits to disk up to that revision.
      *
      * @param copy the revision of the copy on disk, from which they are to lead on; -1 where there is none
-     * @return how many bytes were written, or {@link #NOT_THERE} where the disk does not have all commits from the copy on
+     * @return how many bytes were written since the last call, or {@link #NOT_THERE} where the disk does not have all commits from the copy on
      */
     long append(long copy, long upTo);
 

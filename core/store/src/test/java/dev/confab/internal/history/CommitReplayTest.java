@@ -40,6 +40,7 @@ class CommitReplayTest {
 
     private final CommitHistory cluster = CommitHistory.founded();
     private final Queue<Runnable> disk = new ArrayDeque<>();
+    private final Clockwork historyDisk = new Clockwork();
     private Path home;
     private State own = State.EMPTY;
     private History history;
@@ -105,6 +106,54 @@ class CommitReplayTest {
         assertThat(own.namespace(ORDERS).get("key"))
                 .hasValueSatisfying(value -> assertThat(value.value()).isEqualTo("value-99"));
         assertThat(own.head()).isEqualTo(cluster.state().head());
+    }
+
+    /** The copy pauses for nine times as long as its last write took. */
+    @Test
+    void shouldTakeCommitsOffTheHeapWhileTheCopyPauses() throws IOException {
+        // given
+        start(HistoryOptions.DEFAULT);
+        put("key", "copied");
+        runDisk();
+        Object file = keyOfCopy();
+
+        // when 4 MB are committed, with the values that they replace
+        for (int i = 0; i < 40; i++) {
+            put("key", i + "x".repeat(50_000));
+            historyDisk.pass(Duration.ofSeconds(1));
+        }
+
+        // then
+        assertThat(bytesOnDisk()).isGreaterThan(3_900_000 - HistoryStore.UNFLUSHED_BYTES_MAX);
+        assertThat(keyOfCopy()).isEqualTo(file);
+        put("key", "x".repeat(10));
+        historyDisk.pass(Duration.ofSeconds(1));
+        runDisk();
+        assertThat(keyOfCopy()).as("those commits outgrew the copy").isNotEqualTo(file);
+    }
+
+    @ParameterizedTest
+    @MethodSource("histories")
+    void shouldRestartAtTheCopyOrLaterWhenCommitsWereWrittenAheadOfIt(HistoryOptions options) {
+        Random random = new Random(59);
+        start(options);
+        long written = 0;
+        for (int step = 0; step < 400; step++) {
+            put("key-" + random.nextInt(3), step + "x".repeat(60_000));
+            historyDisk.pass(Duration.ofSeconds(1));
+            if (random.nextInt(40) == 0) {
+                jump();
+            }
+            if (random.nextInt(25) == 0) {
+                runDisk();
+                written = own.revision();
+            }
+            if (random.nextInt(40) == 0) {
+                start(options);
+                assertThat(own.revision()).as("step %d", step).isGreaterThanOrEqualTo(written);
+                assertThat(own.head()).isEqualTo(cluster.stateAt(own.revision()).head());
+            }
+        }
     }
 
     /** After a snapshot the history begins anew, and there is no copy yet to which it leads. */
@@ -227,11 +276,12 @@ class CommitReplayTest {
 
     private void start(HistoryOptions options) {
         disk.clear();
+        historyDisk.forget();
         copy = DiskCopy.in(Shop.NODE, home, (task, delay) -> disk.add(task), Duration.ZERO, () -> 0);
         State whole = copy.load(state -> false);
         Path commits = home.resolve("history");
         own = History.follow(whole, commits, Shop.NODE);
-        history = History.in(commits, Shop.NODE, options, own, (task, delay) -> {});
+        history = History.in(commits, Shop.NODE, options, own, historyDisk);
         copy.goOn(own, history.following(whole));
     }
 
