@@ -25,6 +25,7 @@ public final class RecentCommit {
     private final byte[] bytes;
     private final @Nullable VersionedValue[] replaced;
     private final long weight;
+    private final long heapBytes;
     private final Instant arrived;
 
     /** What many ask for at a time, as when watches resume; given up when memory is short. */
@@ -36,6 +37,11 @@ public final class RecentCommit {
         this.bytes = bytes;
         this.replaced = replaced;
         this.weight = weight;
+        long heap = weight;
+        for (VersionedValue old : replaced) {
+            heap += old == null ? 0 : VALUE_OVERHEAD_BYTES;
+        }
+        this.heapBytes = heap;
     }
 
     static RecentCommit of(State before, Commit commit, byte[] bytes, Instant arrived) {
@@ -46,7 +52,7 @@ public final class RecentCommit {
             Change change = changes.get(i);
             VersionedValue old = before.namespace(change.namespace()).lookup(change.key());
             replaced[i] = old;
-            weight += old == null ? 0 : VALUE_OVERHEAD_BYTES + old.value().length();
+            weight += old == null ? 0 : old.value().length();
         }
         return new RecentCommit(commit.head(), bytes, replaced, weight, arrived);
     }
@@ -103,6 +109,11 @@ public final class RecentCommit {
     /** What it counts in the bound of the recent commits. */
     long weight() {
         return weight;
+    }
+
+    /** Its weight, and the objects of the replaced values. */
+    long heapBytes() {
+        return heapBytes;
     }
 
     /** Head and size; the bytes stay out. */

@@ -21,6 +21,7 @@ final class RecentCommits {
     private Head head;
     private int size;
     private long weight;
+    private long heapBytes;
 
     RecentCommits(ReplicaLimits limits, Head head) {
         this.commitsMax = limits.recentCommitsMax();
@@ -34,9 +35,15 @@ final class RecentCommits {
         ring[slot(head.revision())] = commit;
         size++;
         weight += commit.weight();
-        while (size > commitsMax || weight > weightMax) {
+        heapBytes += commit.heapBytes();
+        while (size > commitsMax || weight > weightMax || isFullWithoutOldest()) {
             removeOldest();
         }
+    }
+
+    /** Small replaced values take many times their weight. The oldest commit is exempt, so that a large import can read its result. */
+    private boolean isFullWithoutOldest() {
+        return size > 1 && heapBytes - remembered(head.revision() - size + 1).heapBytes() > weightMax;
     }
 
     /** Forgets all: the history goes on from that head. */
@@ -82,6 +89,7 @@ final class RecentCommits {
     private void removeOldest() {
         long oldest = head.revision() - size + 1;
         weight -= remembered(oldest).weight();
+        heapBytes -= remembered(oldest).heapBytes();
         ring[slot(oldest)] = null;
         size--;
     }

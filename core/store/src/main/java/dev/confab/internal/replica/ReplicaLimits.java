@@ -4,7 +4,8 @@ package dev.confab.internal.replica;
  * The bounds of a {@link Replica}. Immutable.
  *
  * @param recentCommitsMax how many recent commits are kept for peers that lag and for watches that resume
- * @param recentBytesMax the weight of those commits: their encoded bytes and the values that they replaced
+ * @param recentBytesMax the weight of those commits: their encoded bytes and the values that they replaced. It also bounds their heap,
+ *     apart from the oldest one
  * @param waitersMax how many futures of {@link Replica#reached} may wait at a time
  */
 public record ReplicaLimits(int recentCommitsMax, long recentBytesMax, int waitersMax) {

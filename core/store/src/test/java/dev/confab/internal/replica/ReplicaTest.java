@@ -417,22 +417,23 @@ class ReplicaTest {
     }
 
     @Test
-    void shouldCountTheObjectsOfSmallReplacedValues() {
-        // given room for twice the bytes of a commit that replaces 100 values of one character
+    void shouldCountTheObjectsOfReplacedValuesButKeepTheCommitThatTheyTakePastTheBound() {
+        // given room for the bytes of four commits that each replace 100 short values, but not for the objects of one
         Operation[] puts = new Operation[100];
-        for (String value : List.of("1", "2")) {
+        for (String value : List.of("1", "2", "3")) {
             Arrays.setAll(puts, i -> new Operation.Put("prod/orders", "k" + i, value));
             history.update(puts);
         }
         long last = history.state().revision();
-        long twice = 2L * CommitCodec.encode(history.commit(last)).length;
-        Replica replica = new Replica(PeerId.of("n"), history.stateAt(last - 1), new ReplicaLimits(100, twice, 1));
+        long four = 4L * CommitCodec.encode(history.commit(last)).length;
+        Replica replica = new Replica(PeerId.of("n"), history.stateAt(last - 2), new ReplicaLimits(100, four, 1));
 
         // when
-        replica.offer(history.commit(last));
+        offerAll(replica, List.of(history.commit(last - 1), history.commit(last), history.put("small", "1")));
 
         // then
-        assertThat(replica.after(last - 1, Integer.MAX_VALUE)).isEmpty();
+        assertThat(replica.after(last - 2, Integer.MAX_VALUE)).isEmpty();
+        assertThat(revisions(replica.after(last - 1, Integer.MAX_VALUE))).containsExactly(last, last + 1);
     }
 
     @Test
