@@ -2,6 +2,7 @@ package dev.confab.internal.history;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.replica.CommitLog;
+import dev.confab.internal.state.Change;
 import dev.confab.internal.state.State;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
@@ -19,9 +20,16 @@ final class CommitTail implements CommitLog {
 
     private static final Log log = Log.of(CommitTail.class);
 
+    /** Beyond this, a whole copy is written instead. */
+    private static final long WAITING_BYTES_MAX = 10 << 20;
+
+    /** What a change holds on to besides its value: its objects, and the parts of the state that it copied. */
+    private static final int CHANGE_BYTES = 1 << 10;
+
     private final PeerId node;
     private final HistorySegments files;
     private final Deque<ReplicaStep> waiting = new ArrayDeque<>(); // guarded by this
+    private long waitingBytes; // guarded by this
 
     CommitTail(PeerId node, HistorySegments files) {
         this.node = node;
@@ -30,11 +38,21 @@ final class CommitTail implements CommitLog {
 
     /** Does not block. */
     synchronized void add(ReplicaStep step) {
-        if (step.commit() == null || waiting.size() >= History.WAITING_MAX) {
+        if (step.commit() == null || waitingBytes > WAITING_BYTES_MAX) {
             waiting.clear();
+            waitingBytes = 0;
         } else {
             waiting.add(step);
+            waitingBytes += heapBytes(step);
         }
+    }
+
+    private static long heapBytes(ReplicaStep step) {
+        long bytes = 0;
+        for (Change change : Objects.requireNonNull(step.commit()).changes()) {
+            bytes += CHANGE_BYTES + change.value().orElse("").length();
+        }
+        return Math.max(CHANGE_BYTES, bytes);
     }
 
     @Override
@@ -74,6 +92,7 @@ final class CommitTail implements CommitLog {
     private synchronized List<ReplicaStep> take(long upTo) {
         List<ReplicaStep> steps = new ArrayList<>();
         while (!waiting.isEmpty() && waiting.getFirst().after().revision() <= upTo) {
+            waitingBytes -= heapBytes(waiting.getFirst());
             steps.add(waiting.remove());
         }
         return steps;

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * for the commits in between never came here; then it asks peers for them, and what they tell is put before the rest, if it leads
  * there by the chain. What it had on its disk is {@linkplain KeptCommits kept}: it can be read, and is put back when the hole is filled.
  *
- * <p>Where the node has a disk the bodies of the commits lie there, and here is an index. They are written just before the copy
+ * <p>Where the node has a disk the bodies of the commits lie there, and here is an index. They are written before the copy
  * of the configuration is, so that they lead to it: after a restart the history goes on where the copy does, if it has the commit
  * that the copy ends with, by epoch, revision and chain, and begins anew if not.
  *

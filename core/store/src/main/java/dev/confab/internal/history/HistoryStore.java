@@ -181,11 +181,15 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
         return look(historyState -> UnflushedCommits.isGoingOn(historyState, filedGeneration, files.last()));
     }
 
-    /** Keeps commits from piling up on the heap while the copy pauses after a slow write. The copy retries after a failure. */
+    /**
+     * Keeps commits from piling up on the heap while the copy pauses after a slow write. After a failure or a snapshot it leaves them to the
+     * next {@link #append}: until then the files belong to the old copy.
+     */
     void flushIfLarge() {
         long taken = look(HistoryState::takenBytes);
         synchronized (writing) {
-            if (taken - takenAtFlush > UNFLUSHED_BYTES_MAX && !hasFailed && !isClosed) {
+            boolean isLarge = taken - takenAtFlush > UNFLUSHED_BYTES_MAX;
+            if (isLarge && segments != null && !hasFailed && !isClosed && isGoingOn(segments)) {
                 flush();
             }
         }
@@ -239,7 +243,7 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
         long needless =
                 lockedHistoryState.lookBack(historyState -> unflushedCommits.settle(historyState.index(), filed));
         labelled.copy();
-        boolean isTooMuch = files.writtenBytes() - writtenAtCopy > 2 * BYTES_MAX; // no copy has come for long
+        boolean isTooMuch = writtenAtAppend - writtenAtCopy > 2 * BYTES_MAX; // the copy has failed for long
         files.dropThrough(isTooMuch ? needless : Math.min(needless, copy - 1));
         return filed.size() < bodies.size();
     }

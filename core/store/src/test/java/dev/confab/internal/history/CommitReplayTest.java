@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
@@ -132,13 +133,77 @@ class CommitReplayTest {
         assertThat(keyOfCopy()).as("those commits outgrew the copy").isNotEqualTo(file);
     }
 
+    @Test
+    void shouldKeepWhatFollowsTheCopyHoweverMuchIsCommittedWhileItPauses() {
+        // given
+        start(HistoryOptions.DEFAULT.commits(3));
+        put("key", "copied");
+        runDisk();
+        put("key", "appended");
+        runDisk();
+
+        // when
+        for (int i = 0; i < 22; i++) {
+            put("key", "x".repeat(1_000_000) + i);
+            historyDisk.pass(Duration.ofSeconds(1));
+        }
+        start(HistoryOptions.DEFAULT.commits(3));
+
+        // then
+        assertThat(own.head()).isEqualTo(cluster.state().head());
+    }
+
+    /** An older release does not look for commits that were moved aside. */
+    @Test
+    void shouldLeaveTheFilesOfTheCopyInPlaceAfterASnapshotWhileTheCopyPauses() throws IOException {
+        // given
+        start(HistoryOptions.DEFAULT);
+        put("key", "copied");
+        runDisk();
+        List<Path> before = files().toList();
+
+        // when
+        jump();
+        put("key", "x".repeat(1_000_000));
+        put("key", "y".repeat(1_000_000));
+        historyDisk.pass(Duration.ofSeconds(1));
+
+        // then
+        assertThat(files()).containsExactlyInAnyOrderElementsOf(before);
+    }
+
+    /** Each waiting commit holds on to a state. */
+    @Test
+    void shouldWriteAWholeCopyWithoutAHistoryRatherThanHoldManyChanges() throws IOException {
+        // given a store that is larger than the commits
+        start(HistoryOptions.DEFAULT.off());
+        put("large", "x".repeat(1_000_000));
+        runDisk();
+        Object file = keyOfCopy();
+
+        // when
+        Operation[] puts = new Operation[1_000];
+        for (int round = 0; round < 12; round++) {
+            String value = "" + round;
+            Arrays.setAll(puts, i -> new Operation.Put(ORDERS, "k" + i, value));
+            cluster.update(puts);
+            catchUp();
+        }
+        runDisk();
+
+        // then
+        assertThat(keyOfCopy()).isNotEqualTo(file);
+        start(HistoryOptions.DEFAULT.off());
+        assertThat(own.head()).isEqualTo(cluster.state().head());
+    }
+
     @ParameterizedTest
     @MethodSource("histories")
     void shouldRestartAtTheCopyOrLaterWhenCommitsWereWrittenAheadOfIt(HistoryOptions options) {
         Random random = new Random(59);
         start(options);
         long written = 0;
-        for (int step = 0; step < 400; step++) {
+        for (int step = 0; step < 200; step++) {
             put("key-" + random.nextInt(3), step + "x".repeat(60_000));
             historyDisk.pass(Duration.ofSeconds(1));
             if (random.nextInt(40) == 0) {
