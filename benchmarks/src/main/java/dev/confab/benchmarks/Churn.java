@@ -27,16 +27,19 @@ import java.util.function.Function;
 import java.util.stream.DoubleStream;
 
 /**
- * The heap of a voter whose tenant makes and removes things every day, and its restart with many quotas. Each runs in a JVM of its own.
+ * The heaps of a voter and of a follower without a data directory, while a tenant makes and removes things every day; and the voter's
+ * restart with many quotas. Each runs in a JVM of its own.
  * Days are simulated: the quota is set anew for each, which resets its daily bytes.
  */
 final class Churn implements Harness {
 
     private static final String TENANT = "prod/acme";
+    private static final String VOTER = "voter";
+    private static final String FOLLOWER = "follower";
     private static final int MIB = 1 << 20;
 
     /** The live heap at the end of a day, and what the guide allows then. */
-    record Sample(int day, long heapBytes, long boundBytes) {}
+    record Sample(String node, int day, long heapBytes, long boundBytes) {}
 
     @Override
     public List<Row> run(Scale scale) {
@@ -45,7 +48,8 @@ final class Churn implements Harness {
         List<Row> rows = new ArrayList<>();
         for (Sample sample : simulate(Integer.getInteger("days", isFull ? 365 : 2), times, 64)) {
             rows.add(new Row(
-                    "heap after " + sample.day() + " days at " + times + " x the standard quota",
+                    "heap of the " + sample.node() + " after " + sample.day() + " days at " + times
+                            + " x the standard quota",
                     sample.heapBytes() / MIB + " MiB",
                     "bound " + sample.boundBytes() / MIB + " MiB"));
         }
@@ -57,29 +61,39 @@ final class Churn implements Harness {
         return rows;
     }
 
-    /** Returns a sample for every twelfth of those days. */
+    /** Returns a sample of each node for every twelfth of those days. */
     static List<Sample> simulate(int days, int times, int historyMiB) {
         Path home = Directories.temporary();
-        try (Child child = Child.start(Churn.class, home.toString(), Ports.freeAddress(), "" + historyMiB)) {
-            child.line();
-            List<Sample> samples = new ArrayList<>();
-            for (int day = 1; day <= days; day++) {
-                child.ask("day " + day + " " + times);
-                if (day % Math.max(1, days / 12) == 0 || day == days) {
-                    String[] numbers = child.ask("heap").split(" ", -1);
-                    long bound = 56L * MIB + historyMiB * MIB / 4 + 4096 * Long.parseLong(numbers[1]);
-                    samples.add(new Sample(day, Long.parseLong(numbers[0]), bound));
+        String seed = Ports.freeAddress();
+        try (Child voter = Child.start(Churn.class, home.toString(), seed, "" + historyMiB, VOTER)) {
+            voter.line();
+            try (Child follower = Child.start(Churn.class, home.toString(), seed, "" + historyMiB, FOLLOWER)) {
+                follower.line();
+                List<Sample> samples = new ArrayList<>();
+                long historyBytes = (long) historyMiB * MIB;
+                for (int day = 1; day <= days; day++) {
+                    voter.ask("day " + day + " " + times);
+                    if (day % Math.max(1, days / 12) == 0 || day == days) {
+                        samples.add(sample(voter, VOTER, day, historyBytes / 4));
+                        samples.add(sample(follower, FOLLOWER, day, historyBytes * 3 / 2));
+                    }
                 }
+                return samples;
             }
-            return samples;
         } finally {
             Directories.delete(home);
         }
     }
 
+    private static Sample sample(Child child, String node, int day, long historyHeapBytes) {
+        String[] numbers = child.ask("heap").split(" ", -1);
+        long bound = 56L * MIB + historyHeapBytes + 4096 * Long.parseLong(numbers[1]);
+        return new Sample(node, day, Long.parseLong(numbers[0]), bound);
+    }
+
     private static String restart(int quotas, int rounds, Scale scale) {
         Path home = Directories.temporary();
-        String[] arguments = {home.toString(), Ports.freeAddress(), "64"};
+        String[] arguments = {home.toString(), Ports.freeAddress(), "64", VOTER};
         DoubleStream.Builder seconds = DoubleStream.builder();
         try {
             for (int start = 0; start <= scale.runs(); start++) {
@@ -98,7 +112,7 @@ final class Churn implements Harness {
         }
     }
 
-    /** The voter: directory, address, size of the history. Says the nanoseconds until its first write, and then answers commands. */
+    /** A node: directory, seed, size of the history, name. Says the nanoseconds until its first write, and then answers commands. */
     public static void main(String[] arguments) throws GeneralSecurityException, IOException, InterruptedException {
         Path home = Path.of(arguments[0]);
         SelfSigned certificates = new SelfSigned(home);
@@ -112,38 +126,41 @@ final class Churn implements Harness {
                 .seeds(arguments[1])
                 .tls(tls)
                 .writeDeadline(LocalCluster.PATIENCE);
+        ConfabOptions.Builder own =
+                options.apply(arguments[3]).history(HistoryOptions.DEFAULT.bytes(Long.parseLong(arguments[2]) * MIB));
+        if (arguments[3].equals(VOTER)) {
+            own.listen(arguments[1]).dataDirectory(home.resolve("data"));
+        } else {
+            own.listen(Ports.freeAddress());
+        }
         long begin = System.nanoTime();
-        Confab voter = Confab.start(options.apply("voter")
-                        .listen(arguments[1])
-                        .dataDirectory(home.resolve("data"))
-                        .history(HistoryOptions.DEFAULT.bytes(Long.parseLong(arguments[2]) * MIB))
-                        .build())
-                .awaitReady(LocalCluster.PATIENCE);
-        voter.sync().join();
+        Confab node = Confab.start(own.build()).awaitReady(LocalCluster.PATIENCE);
+        node.sync().join();
         System.out.println(System.nanoTime() - begin);
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = commands.readLine(); line != null; line = commands.readLine()) {
             String[] words = line.split(" ", -1);
             if (words[0].equals("day")) {
-                day(voter, options, Integer.parseInt(words[1]), Integer.parseInt(words[2]));
+                day(node, options, Integer.parseInt(words[1]), Integer.parseInt(words[2]));
             } else if (words[0].equals("quotas")) {
                 for (int i = 0; i < Integer.parseInt(words[2]); i++) {
                     String tenant = "prod/tenant" + (i % Integer.parseInt(words[1]));
-                    voter.access()
+                    node.access()
                             .quota(tenant, Quota.standard().with(Resource.LABELS, i + 1))
                             .join();
-                    voter.map(tenant + "/orders").put("limit", "" + i).join();
+                    node.map(tenant + "/orders").put("limit", "" + i).join();
                 }
             }
             System.out.println(
                     words[0].equals("heap")
-                            ? heap(voter) + " " + voter.namespaces().size()
+                            ? heap(node) + " " + node.namespaces().size()
                             : "done");
         }
     }
 
-    private static long heap(Confab voter) {
-        voter.awaitHistory(LocalCluster.PATIENCE);
+    private static long heap(Confab node) {
+        node.sync().join();
+        node.awaitHistory(LocalCluster.PATIENCE);
         return LiveHeap.now().bytes();
     }
 
