@@ -77,7 +77,11 @@ final class BucketDeploymentTest {
         awaitOutput("pod-1", "status");
         await().atMost(PATIENCE).until(() -> run("status", "--fail-on-vanished").exitCode() == 0);
 
-        follower.destroyForcibly();
+        // As when it is cut off, its connections stay open and nothing answers.
+        new ProcessBuilder("sh", "-c", "kill -STOP " + follower.pid())
+                .start()
+                .onExit()
+                .join();
 
         awaitOutput("serve old values: pod-1", "status");
         await().atMost(PATIENCE).until(() -> run("status", "--check").exitCode() == 0);
