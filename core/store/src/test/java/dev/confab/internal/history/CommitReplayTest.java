@@ -202,18 +202,20 @@ class CommitReplayTest {
     void shouldRestartAtTheCopyOrLaterWhenCommitsWereWrittenAheadOfIt(HistoryOptions options) {
         Random random = new Random(59);
         start(options);
-        long written = 0;
-        for (int step = 0; step < 200; step++) {
-            put("key-" + random.nextInt(3), step + "x".repeat(60_000));
-            historyDisk.pass(Duration.ofSeconds(1));
-            if (random.nextInt(40) == 0) {
+        for (int step = 0; step < 40; step++) {
+            for (int i = random.nextInt(4); i >= 0; i--) { // small enough to be appended to the copy
+                put("key", step + "-" + i);
+                runDisk();
+            }
+            long written = own.revision();
+            if (random.nextBoolean()) {
                 jump();
             }
-            if (random.nextInt(25) == 0) {
-                runDisk();
-                written = own.revision();
+            for (int i = random.nextInt(3); i > 0; i--) {
+                put("large", step + "x".repeat(600_000) + i);
+                historyDisk.pass(Duration.ofSeconds(1));
             }
-            if (random.nextInt(40) == 0) {
+            if (random.nextBoolean()) {
                 start(options);
                 assertThat(own.revision()).as("step %d", step).isGreaterThanOrEqualTo(written);
                 assertThat(own.head()).isEqualTo(cluster.stateAt(own.revision()).head());
