@@ -10,6 +10,7 @@ import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.gossip.membership.OutgoingMessage;
 import dev.confab.internal.gossip.transport.FailureText;
 import dev.confab.internal.gossip.transport.Hello;
+import dev.confab.internal.gossip.transport.TransportException;
 import dev.confab.internal.gossip.transport.VoterNames;
 import java.util.List;
 import java.util.Optional;
@@ -152,7 +153,16 @@ final class FormationEndpoint {
                 .whenComplete((sent, failure) -> {
                     String reason = failure == null ? whyNotBelieved(out.to()) : FailureText.describe(failure);
                     gossipMessenger.run(() -> formation.onSent(out.to(), reason));
+                    if (out.message() instanceof FormationMessage.Probe probe && isNotSent(failure)) {
+                        gossipMessenger.run(() -> formation.onNotSent(probe));
+                    }
                 });
+    }
+
+    private static boolean isNotSent(@Nullable Throwable failure) {
+        return failure != null
+                && FailureText.cause(failure) instanceof TransportException e
+                && e.kind() == TransportException.Kind.NOT_SENT;
     }
 
     /** Why the answer from that address will not count; null if it will. */

@@ -216,6 +216,13 @@ public final class Formation implements FormationProtocol {
         decide();
     }
 
+    @Override
+    public void onNotSent(FormationMessage.Probe probe) {
+        Stream.of(seedProbes, discovered, voters)
+                .flatMap(List::stream)
+                .forEach(asked -> asked.onNotSent(probe.number()));
+    }
+
     private boolean isDecided() {
         return !(outcome instanceof FormationOutcome.Undecided);
     }

@@ -30,6 +30,9 @@ public interface FormationProtocol {
     /** Says why a message did not reach that address or its answer will not be believed; null if neither is so. */
     void onSent(Address to, @Nullable String failure);
 
+    /** Says that this probe never left the node, so that no answer will come. */
+    default void onNotSent(FormationMessage.Probe probe) {}
+
     /** Says that the outcome's record is on disk. */
     void settle(FoundingRecord record);
 

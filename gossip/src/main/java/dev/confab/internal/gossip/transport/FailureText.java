@@ -19,7 +19,7 @@ public final class FailureText {
     private FailureText() {}
 
     /** Takes off what Netty and futures wrap around a cause. */
-    static Throwable cause(Throwable failure) {
+    public static Throwable cause(Throwable failure) {
         boolean isWrapper = failure instanceof DecoderException || failure instanceof CompletionException;
         return isWrapper && failure.getCause() != null ? cause(failure.getCause()) : failure;
     }

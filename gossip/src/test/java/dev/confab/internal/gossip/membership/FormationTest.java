@@ -8,6 +8,7 @@ import dev.confab.internal.gossip.membership.FormationMessage.Candidacy;
 import dev.confab.internal.gossip.membership.FormationMessage.Formed;
 import dev.confab.internal.gossip.membership.FormationMessage.Probe;
 import dev.confab.internal.gossip.membership.FormationMessage.Unformed;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -68,6 +69,46 @@ class FormationTest {
         // then
         assertThat(formation.outcome()).isInstanceOf(FormationOutcome.Undecided.class);
         assertThat(view()).containsExactly(A, B, C_EMPTIED);
+    }
+
+    @Test
+    void shouldRetryAProbeThatWasNotSentWithBackOff() {
+        formation.discovered(List.of(Address.parse("d:1")), 0);
+        formation.askVoters(List.of(Address.parse("e:1")));
+        List<Integer> probedAt = new ArrayList<>();
+
+        for (int intervals = 0; intervals < Formation.TIMEOUT_INTERVALS; intervals++) {
+            Map<String, Long> probes = tick(intervals * INTERVAL);
+            if (!probes.isEmpty()) {
+                assertThat(probes).containsOnlyKeys("b:1", "c:1", "d:1", "e:1");
+                probedAt.add(intervals);
+                probes.values().forEach(number -> formation.onNotSent(new Probe(number)));
+            }
+        }
+
+        assertThat(probedAt).containsExactly(0, 1, 3, 7, 11, 15, 19);
+    }
+
+    @Test
+    void shouldResetTheBackOffAfterAnAnswer() {
+        formation.onNotSent(new Probe(tick(0).get("b:1")));
+        answer(tick(INTERVAL), B, List.of());
+
+        formation.onNotSent(new Probe(tick(2 * INTERVAL).get("b:1")));
+
+        assertThat(tick(3 * INTERVAL)).containsOnlyKeys("b:1");
+    }
+
+    @Test
+    void shouldKeepTheTimeoutOfAProbeIfAnEarlierOneWasNotSent() {
+        long timeout = Formation.TIMEOUT_INTERVALS * INTERVAL;
+        Probe earlier = new Probe(tick(0).get("b:1"));
+        tick(timeout);
+
+        formation.onNotSent(earlier);
+
+        assertThat(tick(2 * timeout - 1)).isEmpty();
+        assertThat(tick(2 * timeout)).containsKey("b:1");
     }
 
     /** Those at the head of a long list may all wait as this node does, and be at the head of the next answer as well. */

@@ -151,6 +151,15 @@ final class FormationSimulation {
     }
 
     private void send(Machine machine, List<OutgoingMessage<FormationMessage>> out) {
-        out.forEach(one -> network.send(machine.address, one.to(), FormationCodec.encode(one.message())));
+        for (OutgoingMessage<FormationMessage> one : out) {
+            network.send(machine.address, one.to(), FormationCodec.encode(one.message()));
+            if (one.message() instanceof FormationMessage.Probe probe && machine.process != null && isDown(one.to())) {
+                machine.process.onNotSent(probe); // it may still arrive: safety must not depend on this report
+            }
+        }
+    }
+
+    private boolean isDown(Address address) {
+        return machines.stream().anyMatch(machine -> machine.process == null && machine.address.equals(address));
     }
 }
