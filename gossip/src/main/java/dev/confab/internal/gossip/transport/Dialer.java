@@ -67,20 +67,22 @@ final class Dialer {
     }
 
     private void dialByName(Address to, int attempt, CompletableFuture<DialledConnection> dialledConnection) {
-        resolver.resolve(to.host()).whenComplete((addresses, failure) -> {
-            Runnable next = () -> {
-                if (failure != null) {
-                    dialledConnection.completeExceptionally(unresolved(to, failure));
-                } else if (!dialledConnection.isDone()) {
-                    connect(to, addresses[attempt % addresses.length], dialledConnection);
-                }
-            };
-            if (connectionContext.loop().inEventLoop()) {
-                next.run();
-            } else if (!connectionContext.loop().isShuttingDown()) {
-                connectionContext.loop().execute(next);
-            }
-        });
+        resolver.resolve(to.host())
+                .whenComplete((addresses, failure) -> onLoop(() -> {
+                    if (failure != null) {
+                        dialledConnection.completeExceptionally(unresolved(to, failure));
+                    } else if (!dialledConnection.isDone()) {
+                        connect(to, addresses[attempt % addresses.length], dialledConnection);
+                    }
+                }));
+    }
+
+    private void onLoop(Runnable next) {
+        if (connectionContext.loop().inEventLoop()) {
+            next.run();
+        } else if (!connectionContext.loop().isShuttingDown()) {
+            connectionContext.loop().execute(next);
+        }
     }
 
     private void connect(Address to, InetAddress ip, CompletableFuture<DialledConnection> dialledConnection) {
@@ -104,9 +106,19 @@ final class Dialer {
                 .connect(new InetSocketAddress(ip, to.port()))
                 .addListener(opened -> {
                     if (!opened.isSuccess()) {
-                        dialledConnection.completeExceptionally(unreachable(to, opened.cause()));
+                        onConnectFailed(to, opened.cause(), dialledConnection);
                     }
                 });
+    }
+
+    /** Waits for the system's text of a refusal if necessary, so that even the first failure is judged correctly. */
+    private void onConnectFailed(Address to, Throwable cause, CompletableFuture<DialledConnection> dialledConnection) {
+        Runnable fail = () -> dialledConnection.completeExceptionally(unreachable(to, cause));
+        if (SocketErrors.needsLearning(cause)) {
+            SocketErrors.learnRefusal().whenComplete((learned, failure) -> onLoop(fail));
+        } else {
+            fail.run();
+        }
     }
 
     private static TransportException unreachable(Address to, Throwable cause) {

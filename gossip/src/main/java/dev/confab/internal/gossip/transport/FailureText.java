@@ -5,11 +5,9 @@ import dev.confab.internal.gossip.transport.tls.TlsFailure;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
 
 /** Says in one line why a connection failed. */
 public final class FailureText {
@@ -22,12 +20,6 @@ public final class FailureText {
     public static Throwable cause(Throwable failure) {
         boolean isWrapper = failure instanceof DecoderException || failure instanceof CompletionException;
         return isWrapper && failure.getCause() != null ? cause(failure.getCause()) : failure;
-    }
-
-    /** Whether the other machine answered that nobody listens on that port; neither Java nor Netty tells it but in words. */
-    static boolean isNobodyThere(@Nullable Throwable failure) {
-        return failure instanceof ConnectException
-                && String.valueOf(failure.getMessage()).contains("refused");
     }
 
     /** Whether the other side closed or reset the connection, and said nothing. */
@@ -48,7 +40,7 @@ public final class FailureText {
     /** Without the names of exceptions, unless there is nothing else to say. */
     public static String describe(Throwable failure) {
         Throwable cause = cause(failure);
-        if (isNobodyThere(cause)) {
+        if (SocketErrors.isRefusal(cause)) {
             return "nobody listens there";
         }
         if (cause instanceof NotSslRecordException) {

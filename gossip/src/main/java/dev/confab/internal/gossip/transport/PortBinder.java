@@ -75,7 +75,7 @@ final class PortBinder {
 
     private static UncheckedIOException cannotBind(Address listen, Throwable cause) {
         String why = String.valueOf(cause.getMessage());
-        String message = why.contains("already in use")
+        String message = SocketErrors.isPortInUse(cause)
                 ? "port " + listen.port() + " on " + listen.host()
                         + " is in use; stop the other process or choose another port with listen(...)"
                 : "cannot listen on " + listen + ": " + why + "; give listen(...) an address of this machine";

@@ -311,6 +311,6 @@ final class ReconnectingConnection {
     }
 
     private void notifyListeners(@Nullable String reason) {
-        events.accept(new OutboundConnectionEvent(to, peer, state, reason, FailureText.isNobodyThere(dialFailure)));
+        events.accept(new OutboundConnectionEvent(to, peer, state, reason, SocketErrors.isRefusal(dialFailure)));
     }
 }

@@ -33,7 +33,7 @@ public final class TransportException extends RuntimeException {
 
     /** Whether the machine at that address said that nobody listens on the port. */
     public boolean isNobodyThere() {
-        return FailureText.isNobodyThere(getCause());
+        return SocketErrors.isRefusal(getCause());
     }
 
     public Kind kind() {

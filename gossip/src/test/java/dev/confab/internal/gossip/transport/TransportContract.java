@@ -246,7 +246,9 @@ abstract class TransportContract {
         Address address = gone.advertised();
         gone.close();
         // then
-        assertThat(failure(a.send(address, "x", bytes("x"))).kind()).isEqualTo(Kind.NOT_SENT);
+        assertThat(failure(a.send(address, "x", bytes("x"))))
+                .hasMessageEndingWith("nobody listens there")
+                .satisfies(e -> assertThat(e.kind()).isEqualTo(Kind.NOT_SENT));
         assertThat(failure(a.request(address, "x", bytes("x"), LONG)).kind()).isEqualTo(Kind.NOT_SENT);
         assertThat(a.state(address)).isEqualTo(ConnectionState.RECONNECTING);
     }
