@@ -1,5 +1,6 @@
 package dev.confab.internal.journal;
 
+import dev.confab.internal.disk.Renames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -38,7 +39,7 @@ final class LocalizedFileNames {
             boolean isSecond =
                     hasOther(directory) || names.values().stream().anyMatch(name -> isTaken(directory, name));
             for (Map.Entry<Path, String> file : names.entrySet()) {
-                Files.move(file.getKey(), directory.resolve(file.getValue() + (isSecond ? SUFFIX : "")));
+                Renames.move(file.getKey(), directory.resolve(file.getValue() + (isSecond ? SUFFIX : "")));
             }
         }
         if (isForeign(SegmentFileName.of(0))) {

@@ -1,5 +1,6 @@
 package dev.confab.internal.journal;
 
+import dev.confab.internal.disk.Renames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -46,7 +47,7 @@ public final class RealDisk implements Disk {
 
     @Override
     public void rename(String from, String to) throws IOException {
-        Files.move(
+        Renames.move(
                 directory.resolve(from),
                 directory.resolve(to),
                 StandardCopyOption.ATOMIC_MOVE,

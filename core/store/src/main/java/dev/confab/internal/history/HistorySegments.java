@@ -2,6 +2,7 @@ package dev.confab.internal.history;
 
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.disk.Renames;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
@@ -275,7 +276,7 @@ final class HistorySegments {
         List<Path> found = paths();
         for (int i = found.size() - 1; i >= 0; i--) {
             if (!stay.contains(found.get(i))) {
-                newlyKept.add(Files.move(found.get(i), keptPath(found.get(i)), StandardCopyOption.ATOMIC_MOVE));
+                newlyKept.add(Renames.move(found.get(i), keptPath(found.get(i)), StandardCopyOption.ATOMIC_MOVE));
             }
         }
     }

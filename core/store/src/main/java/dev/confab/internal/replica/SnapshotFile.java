@@ -3,6 +3,7 @@ package dev.confab.internal.replica;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.disk.FormatVersion;
 import dev.confab.internal.disk.NewerFormatException;
+import dev.confab.internal.disk.Renames;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.StateCodec;
@@ -187,7 +188,7 @@ final class SnapshotFile {
     private String moveAside(Generation unusable) {
         Path aside = freeName();
         try {
-            Files.move(unusable.path(), aside, StandardCopyOption.REPLACE_EXISTING);
+            Renames.move(unusable.path(), aside, StandardCopyOption.REPLACE_EXISTING);
             return unusable.path() + " (" + unusable.fault() + ") was moved to " + aside;
         } catch (IOException e) {
             return unusable.path() + " (" + unusable.fault() + ") could not be moved (" + e
