@@ -26,12 +26,12 @@ final class FirstStartTest {
     void shouldNameADiskThatHasNoRoomForTheLog() throws IOException {
         try (SmallDisk disk = SmallDisk.mount(smallDirectory, 32);
                 TestCluster cluster = TestCluster.of(smallDirectory, 3)) {
-            disk.fillLeaving(1 << 20);
+            String noSpace = disk.fillLeaving(1 << 20);
             Confab first = cluster.start(0);
             cluster.start(1);
             cluster.start(2);
 
-            awaitReason(first, "it waits for: its ledger; the disk", "No space left");
+            awaitReason(first, "it waits for: its ledger; the disk", noSpace);
             try (Confab follower = Confab.start(ConfabOptions.builder()
                     .cluster("test")
                     .node("follower")
@@ -51,11 +51,11 @@ final class FirstStartTest {
         try (SmallDisk disk = SmallDisk.mount(smallDirectory, 32);
                 TestCluster cluster = TestCluster.of(smallDirectory, 2);
                 Confab first = cluster.start(0)) {
-            disk.fill();
+            String noSpace = disk.fill();
             try (Confab second = Confab.start(cluster.tuned(options -> options.dataDirectory(healthyDirectory))
                     .options(1))) {
 
-                awaitReason(first, "it waits for: its data directory", "No space left");
+                awaitReason(first, "it waits for: its data directory", noSpace);
                 disk.free();
 
                 await().atMost(TestCluster.PATIENCE)

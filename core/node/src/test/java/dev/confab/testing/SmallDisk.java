@@ -28,23 +28,27 @@ public final class SmallDisk implements AutoCloseable {
         return new SmallDisk(place);
     }
 
-    /** Leaves no byte. */
-    public void fill() throws IOException {
+    /** Leaves no byte. Returns what the system says of a full disk, in its language. */
+    public String fill() throws IOException {
         try (OutputStream filler = Files.newOutputStream(place.resolve(FILLER))) {
             byte[] page = new byte[4096];
             while (true) {
                 filler.write(page);
             }
         } catch (IOException e) {
-            assertThat(e).hasMessageContaining("space");
+            assertThat(Files.getFileStore(place).getUsableSpace())
+                    .as("free bytes after %s", e)
+                    .isLessThan(1 << 20);
+            return String.valueOf(e.getMessage());
         }
     }
 
-    /** Leaves about that many bytes. */
-    public void fillLeaving(int bytes) throws IOException {
+    /** Leaves about that many bytes. Returns the same as {@link #fill}. */
+    public String fillLeaving(int bytes) throws IOException {
         Path spare = Files.write(place.resolve("spare"), new byte[bytes]);
-        fill();
+        String noSpace = fill();
         Files.delete(spare);
+        return noSpace;
     }
 
     public void free() throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -38,7 +39,8 @@ final class MountedDisksTest {
             disks.abort(0);
 
             // then
-            assertThatThrownBy(() -> write(disks.at(0).resolve("new"), false)).hasMessageContaining("Read-only");
+            assertThatThrownBy(() -> write(disks.at(0).resolve("new"), false))
+                    .isExactlyInstanceOf(FileSystemException.class);
             assertThat(written).as("as long as it is mounted").exists();
             disks.repair(0);
             assertThat(forced).hasBinaryContent(new byte[8]);

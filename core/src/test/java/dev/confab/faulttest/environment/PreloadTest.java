@@ -103,6 +103,7 @@ final class PreloadTest {
                 DiskCalls.class.getName(),
                 data().toString());
         builder.environment().putAll(preload.environment(0, data()));
+        builder.environment().put("LC_ALL", "C"); // the tests expect the system's errors in English
         Process process = builder.redirectErrorStream(true).start();
         List<String> said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                 .lines()

@@ -18,6 +18,7 @@ import dev.confab.testing.Reachability;
 import dev.confab.testing.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -343,8 +344,9 @@ final class StatusPageTest {
     void shouldSayThatThePortIsInUse() {
         assertThatThrownBy(() -> Confab.start(options(PORT).build()))
                 .isInstanceOf(UncheckedIOException.class)
-                .hasMessage("the status page cannot listen on 127.0.0.1:" + PORT
-                        + ": Address already in use; give statusPage(...) a free port on an address of this machine");
+                .hasRootCauseInstanceOf(BindException.class)
+                .hasMessageStartingWith("the status page cannot listen on 127.0.0.1:" + PORT + ": ")
+                .hasMessageEndingWith("; give statusPage(...) a free port on an address of this machine");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.confab.internal.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchIOException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.confab.gossip.wire.PeerId;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class DiskCopyTest {
@@ -363,6 +366,7 @@ class DiskCopyTest {
 
     /** Proves that a full disk costs the copy only, is said, and is over when there is space again. */
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs /dev/full and symbolic links")
     void shouldReportAFullDiskAndGoOnWhenThereIsSpace() throws IOException {
         // given
         Path full = Path.of("/dev/full");
@@ -377,7 +381,8 @@ class DiskCopyTest {
         runOne();
 
         // then
-        assertThat(copy.failure()).get().asString().contains("No space left");
+        String noSpace = catchIOException(() -> Files.write(full, new byte[1])).getMessage();
+        assertThat(copy.failure()).get().asString().contains(noSpace);
         assertThat(load().revision()).isEqualTo(3);
 
         // when there is space; the link went with the failed attempt
