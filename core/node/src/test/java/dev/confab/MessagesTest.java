@@ -137,7 +137,9 @@ final class MessagesTest {
 
     @Test
     void shouldRefuseADirectoryThatLostItsIdentity() throws IOException {
-        Confab.start(on(home).build()).close();
+        try (Confab first = Confab.start(on(home).build())) {
+            first.awaitReady(Duration.ofMinutes(1)); // an engine that is still starting can keep the lock beyond close
+        }
         Files.delete(home.resolve("identity"));
 
         assertThatThrownBy(() -> Confab.start(on(home).build()))
