@@ -2,6 +2,7 @@ package dev.confab.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,7 +87,7 @@ final class AheadOfTimeTest {
                 "-Dspring.aot.enabled=true",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
                 "-cp",
-                directory.resolve("classes") + ":" + System.getProperty("java.class.path"),
+                directory.resolve("classes") + File.pathSeparator + System.getProperty("java.class.path"),
                 AheadOfTimeApplication.class.getName()));
         command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command)

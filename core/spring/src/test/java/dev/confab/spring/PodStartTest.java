@@ -16,6 +16,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +33,7 @@ final class PodStartTest {
 
     @ParameterizedTest
     @ValueSource(classes = {SpringProgram.class, PlainProgram.class})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there is no SIGTERM")
     void shouldCloseTheNodeOnSigtermWhileItWaitsForItsCluster(Class<?> program) throws Exception {
         Process process = launch(program, FreePorts.address());
         try {
@@ -46,6 +49,7 @@ final class PodStartTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there is no SIGTERM")
     void shouldCloseTheNodeOnSigtermWhileABeanHangs() throws Exception {
         try (TestCluster cluster = TestCluster.of(home, 1).startAll()) {
             Process process = launch(SpringProgram.class, cluster.addresses().get(0));

@@ -26,17 +26,20 @@ final class TruncatedLogTest {
     @TempDir
     private Path directory;
 
+    private RaftFiles files;
     private RaftLog log;
 
     @BeforeEach
     void open() {
         LedgerOptions options = LedgerFixtures.options(directory, Duration.ofMillis(300), Duration.ofMillis(60));
-        log = RaftFiles.open(options, new DiskGuard(failure -> {})).openLog();
+        files = RaftFiles.open(options, new DiskGuard(failure -> {}));
+        log = files.openLog();
     }
 
     @AfterEach
     void close() {
         log.close();
+        files.openMetaStore().close();
     }
 
     /** Proves that a restarted voter applies what the new leader wrote, and not the end of its own log that was replaced. */

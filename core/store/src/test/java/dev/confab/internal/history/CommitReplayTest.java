@@ -381,10 +381,11 @@ class CommitReplayTest {
         }
     }
 
-    /** Another one for each file that takes its name. */
+    /** Another one for each file that takes its name. Windows has no file keys, so the content stands in. */
     private Object keyOfCopy() throws IOException {
-        return Files.readAttributes(home.resolve(COPY), BasicFileAttributes.class)
-                .fileKey();
+        Path file = home.resolve(COPY);
+        Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+        return key != null ? key : Arrays.hashCode(Files.readAllBytes(file));
     }
 
     private long bytesOnDisk() throws IOException {

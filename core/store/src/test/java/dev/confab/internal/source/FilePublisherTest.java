@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node and its files, in virtual time. */
@@ -164,8 +167,10 @@ final class FilePublisherTest {
 
         Path other = Files.writeString(node.directory.resolve(".orders.properties.swp"), "a=2\n");
         Files.setLastModifiedTime(other, time);
+        boolean hasFileKeys =
+                Files.readAttributes(other, BasicFileAttributes.class).fileKey() != null;
         Files.move(other, node.directory.resolve("orders.properties"), StandardCopyOption.REPLACE_EXISTING);
-        village.passSeconds(2);
+        village.passSeconds(hasFileKeys ? 2 : 62); // Windows has none, so only the periodic read finds the change
 
         assertThat(village.value(ORDERS, "a")).isEqualTo("2");
     }
@@ -188,6 +193,7 @@ final class FilePublisherTest {
 
     /** As Kubernetes does: each file is a link to ..data/file, and ..data is a link that is swapped. */
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
     void shouldPublishASwapOfLinksAsOneCommit() throws IOException {
         Village.Node node = village.directory(ImportMode.REPLACE, UnaryOperator.identity());
         Path first = volume(node.directory, "..2026_01", "1");

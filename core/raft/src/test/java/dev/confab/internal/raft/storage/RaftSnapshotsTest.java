@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,12 @@ class RaftSnapshotsTest {
         open();
         files.log().append(new InitializeEntry(3, 1));
         files.log().append(new InitializeEntry(7, 1));
+    }
+
+    @AfterEach
+    void close() {
+        files.log().close();
+        files.openMetaStore().close();
     }
 
     private void open() {
@@ -73,6 +80,7 @@ class RaftSnapshotsTest {
     void shouldBeThereAgainAfterARestart() {
         taken(2, new WallClockTimestamp()).persist().complete();
 
+        close();
         open();
 
         assertThat(files.acknowledgedPositionStore().snapshot()).isEqualTo(new Position(7, 2));
@@ -88,6 +96,7 @@ class RaftSnapshotsTest {
         files.openSnapshotStore().close();
 
         assertThatIllegalStateException().isThrownBy(late::persist);
+        close();
         open();
         assertThat(files.openSnapshotStore().getCurrentSnapshot().index()).isEqualTo(1);
     }
