@@ -219,6 +219,20 @@ final class GitSafeguardsTest {
     }
 
     @Test
+    void shouldExportNamesThatSomeSystemsMergeOrReserve() {
+        List.of("x/prod/a", "x/Prod/b", "x/nul")
+                .forEach(name -> node.map(name).put("k", name).join());
+
+        Ended export = git.run("export --all ~/config --json");
+
+        assertThat(git.run("plan ~/config --prune --check").exitCode())
+                .as(export.err())
+                .isZero();
+        assertThat(export.err().contains("x/Prod, ")).isEqualTo(export.out().contains("x/Prod/b.yml"));
+        assertThat(export.err().contains("x/nul.yml")).isEqualTo(export.out().contains("x/nul.yml"));
+    }
+
+    @Test
     void shouldMoveARepositoryOfSpringCloudConfigAsTheGuideSays() throws IOException {
         git.write("application.yml", "{a: 1, b: 1, c: 1, d: 1, list: [1, 1]}")
                 .write("orders.yml", "{b: 2, c: 2, d: 2, list: [2, 2]}")
@@ -226,7 +240,7 @@ final class GitSafeguardsTest {
                 .write("orders-prod.yml", "{d: 4, list: [4]}");
         String guide = Files.readString(Path.of("../../docs/guide/command-line-http-git.md"));
 
-        for (String line : guide.split("Move from Spring Cloud Config\n", -1)[1]
+        for (String line : guide.split("Move from Spring Cloud Config\\R", -1)[1]
                 .split("```", -1)[1]
                 .lines()
                 .skip(1)

@@ -22,14 +22,14 @@ import dev.confab.internal.directory.SchemaLine;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import dev.confab.schema.Rule;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -43,7 +43,7 @@ final class DirectoryExport {
     private final ConfabCommand program;
     private final Path directory;
     private final ConfigFormat format;
-    private final Map<String, String> textsByPath = new TreeMap<>();
+    private final NavigableMap<String, String> textsByPath = new TreeMap<>();
     private final List<String> obstacles = new ArrayList<>();
     private final Set<String> namespaces = new TreeSet<>();
 
@@ -68,17 +68,12 @@ final class DirectoryExport {
                 .filter(value -> namespaces.containsAll(value.namespaces()))
                 .forEach(value -> program.warn(
                         value.id() + " is exported with its temporary value, which ends at " + value.due()));
-        writeFiles();
+        Set<String> files = new ExportFiles(directory, ExportFiles::isTaken).write(textsByPath);
+        warnIfNotPortable(files);
         return Report.done(
                         namespaces.size() + (namespaces.size() == 1 ? " namespace is in " : " namespaces are in ")
                                 + directory + "; secrets that are not sealed are there in the clear\n",
-                        Json.object(
-                                "directory",
-                                directory.toString(),
-                                "namespaces",
-                                namespaces,
-                                "files",
-                                textsByPath.keySet()))
+                        Json.object("directory", directory.toString(), "namespaces", namespaces, "files", files))
                 .with(RolloutNotices.of(cluster, namespaces));
     }
 
@@ -163,23 +158,24 @@ final class DirectoryExport {
         }
     }
 
-    /** Each file is new, so two names that the file system takes for one fail. */
-    private void writeFiles() {
-        List<Path> written = new ArrayList<>();
-        try {
-            for (Map.Entry<String, String> entry : textsByPath.entrySet()) {
-                Path file = directory.resolve(entry.getKey());
-                Files.createDirectories(file.toAbsolutePath().getParent());
-                written.add(Files.createFile(file));
-                Files.writeString(file, entry.getValue());
+    /** A repository carries the files to other systems. */
+    private void warnIfNotPortable(Set<String> files) {
+        Map<String, String> spellings = new TreeMap<>();
+        Set<String> paths = new TreeSet<>();
+        for (String file : files) {
+            String path = "";
+            for (String name : file.split("/", -1)) {
+                String folded = path + "/" + name.toLowerCase(Locale.ROOT);
+                path = path.isEmpty() ? name : path + "/" + name;
+                String other = Objects.requireNonNullElse(spellings.putIfAbsent(folded, path), path);
+                if (!other.equals(path) || NamespaceFiles.isDevice(name)) {
+                    paths.addAll(List.of(other, path));
+                }
             }
-        } catch (IOException e) {
-            boolean isUndone =
-                    written.stream().filter(file -> !file.toFile().delete()).count() == 0;
-            throw new UncheckedIOException(
-                    directory + " must be writable, but is not (" + e + "); "
-                            + (isUndone ? "nothing was exported" : "delete what was written"),
-                    e);
+        }
+        if (!paths.isEmpty()) {
+            program.warn("Windows or macOS would merge or refuse " + String.join(", ", paths)
+                    + "; to use them there, write a letter as in a URL, such as %50rod for Prod or %6Eul for nul");
         }
     }
 }

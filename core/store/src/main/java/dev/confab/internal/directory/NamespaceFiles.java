@@ -22,6 +22,10 @@ public final class NamespaceFiles {
 
     private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");
 
+    private static final Pattern FIRST_UNESCAPED = Pattern.compile("^((?:%..)*+)(.)");
+    private static final Pattern DEVICE =
+            Pattern.compile("(?i)(con|prn|aux|nul|(com|lpt)\\d|con(in|out)\\$) *(\\..*)?");
+
     private NamespaceFiles() {}
 
     /** Returns the namespace of a path within the directory; empty if its ending is none of ours. */
@@ -40,11 +44,22 @@ public final class NamespaceFiles {
 
     /** Returns the path of a namespace's files within the directory, without the ending. It never leads out of the directory. */
     public static String path(String namespace) {
-        String path = UNSAFE.matcher(namespace)
-                .replaceAll(unsafe -> HexFormat.of()
-                        .withPrefix("%")
-                        .withUpperCase()
-                        .formatHex(unsafe.group().getBytes(UTF_8)));
+        String path = UNSAFE.matcher(namespace).replaceAll(unsafe -> escape(unsafe.group()));
         return ("/" + path + "/").contains("//") ? path.replace("/", "%2F") : path;
+    }
+
+    /** Returns another spelling of a segment of a {@link #path}, with one more character escaped; empty if all are. */
+    public static Optional<String> escapeMore(String segment) {
+        return Optional.of(FIRST_UNESCAPED.matcher(segment).replaceFirst(first -> "$1" + escape(first.group(2))))
+                .filter(escaped -> !escaped.equals(segment));
+    }
+
+    /** Whether Windows reserves that name of a file or directory. */
+    public static boolean isDevice(String name) {
+        return DEVICE.matcher(name).matches();
+    }
+
+    private static String escape(String text) {
+        return HexFormat.of().withPrefix("%").withUpperCase().formatHex(text.getBytes(UTF_8));
     }
 }
