@@ -101,7 +101,7 @@ final class ShellTokenSupplier implements Supplier<String> {
             if (bytes.length <= TokenSource.FILE_BYTES_MAX && process.waitFor() != 0) {
                 throw new IOException("ended with " + process.exitValue());
             }
-            return new String(bytes, UTF_8);
+            return TokenSource.decode(bytes);
         }
     }
 }

@@ -105,12 +105,18 @@ public final class TokenSource {
                 throw new InvalidTokenException(
                         "the token file " + file + " must have at most " + FILE_BYTES_MAX + " bytes, but has more");
             }
-            return fixed(file.toString(), new String(bytes, StandardCharsets.UTF_8));
+            return fixed(file.toString(), decode(bytes));
         } catch (IOException e) {
             throw new InvalidTokenException("the token file must be readable, was "
                     + (RANDOM_TOKEN.matcher(file.toString()).matches() ? "<token>" : file) + " ("
                     + e.getClass().getSimpleName() + ")");
         }
+    }
+
+    /** Tokens are ASCII, so UTF-16, which PowerShell 5 writes, differs only by its mark and by zero bytes. */
+    static String decode(byte[] bytes) {
+        int start = new String(bytes, StandardCharsets.ISO_8859_1).matches("(?s)(\\xff\\xfe|\\xfe\\xff).*") ? 2 : 0;
+        return new String(bytes, start, bytes.length - start, StandardCharsets.UTF_8).replace("\0", "");
     }
 
     private static Credential fixed(String source, String token) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.confab.access.Credential;
 import dev.confab.cli.ShopCluster.Ended;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,6 +40,21 @@ final class TokenSourceTest {
         assertThat(find(Map.of(), Map.of(), configured).token()).isEqualTo("configured");
         assertThat(TokenSource.find(new ConnectionSettings(Map.of(), Map.of(), Map.of())))
                 .isEmpty();
+    }
+
+    @Test
+    void shouldReadUtf16FromAFileAndFromACommand() throws IOException {
+        for (Charset charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            for (String mark : List.of("", "\uFEFF")) {
+                Path file = Files.writeString(home.resolve("token"), mark + TOKEN + "\r\n", charset);
+
+                assertThat(fromFile(file.toString()).token()).isEqualTo(TOKEN);
+                if (!OS.WINDOWS.isCurrentOs()) {
+                    Map<String, String> command = Map.of("token-command", "cat '" + file + "'");
+                    assertThat(find(command, Map.of(), Map.of()).token()).isEqualTo(TOKEN);
+                }
+            }
+        }
     }
 
     @Test
