@@ -52,7 +52,8 @@ final class RecoverTest {
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("was not forced, so nothing was changed")
                 .hasMessageContaining("epoch 2 begins with revision " + before.revision())
-                .hasMessageContaining("silent are the voters [node-1, node-2]");
+                .hasMessageContaining("Nodes that answered: guest at revision ")
+                .hasMessageContaining("Silent voters: node-1, node-2.");
         Recovered recovered = Confab.recover(cluster.options(0), SHORT.force());
 
         assertThat(recovered.kept()).isEqualTo(before);

@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
             "until they have the votes, and leaves. It needs a voter's certificate and a writable TMPDIR.",
             "",
             "The second makes one stopped node the only voter. Without --force it only shows what would be kept, and",
-            "ends with 1. Never do it on two nodes. Leave the other survivors running, and name them in --seeds.",
+            "exits with 1. Never do it on two nodes. Leave the other survivors running, and name them in --seeds.",
             "",
             "Do not recover if a lost voter can come back."
         })
@@ -118,7 +118,8 @@ final class RecoverCommand extends ProgramCommand {
                 .toList();
         String leader = confab.leader().orElse("?");
         return Report.done(
-                        "recovered: " + text(recovered) + leader + " leads; the voters so far are " + voters + "\n",
+                        "recovered: " + text(recovered) + leader + " leads; the voters so far are "
+                                + String.join(", ", voters) + "\n",
                         json(recovered, true))
                 .with("", Json.object("leader", leader, "voters", voters));
     }
@@ -152,7 +153,7 @@ final class RecoverCommand extends ProgramCommand {
     }
 
     private static String text(Recovered recovered) {
-        return recovered.describe() + "\n";
+        return recovered.describe().replace(". ", ".\n  ") + "\n";
     }
 
     private static Map<String, Object> json(Recovered recovered, boolean isDone) {

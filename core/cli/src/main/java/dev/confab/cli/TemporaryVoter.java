@@ -81,7 +81,7 @@ record TemporaryVoter(ConfabCommand program, Recovery recovery, CopyOptions copi
         if (!found.permissionChanges()
                 .equals(shown.permissionChanges())) { // a follower can send any state under one head
             throw new RefusedException("the trusted copy now has other permissions than were shown: "
-                    + found.permissionChanges() + "; nothing was changed, check those followers");
+                    + String.join(", ", found.permissionChanges()) + "; nothing was changed, check those followers");
         }
     }
 

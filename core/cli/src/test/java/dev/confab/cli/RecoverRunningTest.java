@@ -194,7 +194,9 @@ final class RecoverRunningTest {
 
         // then
         assertThat(status.out()).contains("run confab recover").doesNotContain("start it", "start them");
-        assertThat(script.out()).contains("silent are the voters [b, c]");
+        assertThat(script.out())
+                .contains("a at revision ", "\n  Silent voters: b, c.\n")
+                .doesNotContain("[", "{");
         assertThat(List.of(script.exitCode(), declined.exitCode())).containsOnly(1);
         assertThat(epoch).isEqualTo(1);
         assertRecovered(approved, pod, replacement);

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * What a recovery found and did, in words an operator can file. Immutable.
@@ -52,12 +53,22 @@ public record Recovered(long epoch, Head kept, Head own, Map<PeerId, Head> heard
     /** The whole account in one line. */
     public String describe() {
         return "epoch " + epoch + " begins with revision " + kept.revision() + " (" + kept
-                + "); this node had revision "
-                + own.revision() + ", heard were " + heard + "; silent are the voters " + silent
+                + "); this node had revision " + own.revision()
+                + ". Nodes that answered: "
+                + list(heard.entrySet().stream()
+                        .map(node -> node.getKey() + " at revision "
+                                + node.getValue().revision() + " of epoch "
+                                + node.getValue().epoch().counter()))
+                + ". Silent voters: " + list(silent.stream().map(PeerId::name))
                 + ". All revisions up to " + kept.revision() + " of epoch "
                 + kept.epoch().counter()
-                + " are kept; every one above, if any was acknowledged, is lost, and so are writes that a majority goes on to"
-                + " acknowledge where it is alive and cut off"
+                + " are kept. Later ones are lost, even if they were acknowledged, and so are the writes of a majority"
+                + " that is still running but cut off"
                 + RecoveryResults.of(this).text();
+    }
+
+    private static String list(Stream<String> items) {
+        List<String> sorted = items.sorted().toList();
+        return sorted.isEmpty() ? "none" : String.join(", ", sorted);
     }
 }

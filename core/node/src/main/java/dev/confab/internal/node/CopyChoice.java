@@ -133,7 +133,8 @@ final class CopyChoice {
 
     private void noteSilent() {
         if (!silent.isEmpty()) {
-            notes.add("the members " + silent + " did not say how new their copies are; what only they have is lost");
+            notes.add("the members " + silent.stream().map(String::valueOf).collect(Collectors.joining(", "))
+                    + " did not say how new their copies are; what only they have is lost");
         }
     }
 
@@ -152,7 +153,8 @@ final class CopyChoice {
                 .filter(peer -> peer.certificate().equals(certificate))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("no node that answers has the certificate " + certificate
-                        + "; trust the certificate of one of these: [" + CopySurvey.describe(peers) + "]"));
+                        + "; trust the certificate of one of these: "
+                        + (peers.isEmpty() ? "none answered" : CopySurvey.describe(peers))));
         if (!head().isBehind(follower.head())) {
             return;
         }
@@ -164,7 +166,7 @@ final class CopyChoice {
         permissionChanges = PermissionChanges.between(kept.state(), theirs.state());
         notes.add("compared with " + (head().revision() == 0 ? "an empty cluster" : source + " at " + head())
                 + ", grants, mode and seals "
-                + (permissionChanges.isEmpty() ? "are the same" : "differ: " + permissionChanges));
+                + (permissionChanges.isEmpty() ? "are the same" : "differ: " + String.join(", ", permissionChanges)));
         replace(theirs, "the copy of the followers with certificate " + certificate);
     }
 

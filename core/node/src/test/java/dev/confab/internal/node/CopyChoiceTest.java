@@ -99,7 +99,7 @@ final class CopyChoiceTest {
 
     @Test
     void shouldNameMembersThatReportedNoHead() {
-        assertThat(choice(home).choose(UntrustedCopies.refuse()).describe()).contains("[paused] did not say");
+        assertThat(choice(home).choose(UntrustedCopies.refuse()).describe()).contains("members paused did not say");
     }
 
     @Test
