@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.cli.ShopCluster.Ended;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +74,26 @@ final class ArgumentsTest {
                             new String[] {"put", "Gr\uFFFDn"}, line.getBytes(StandardCharsets.ISO_8859_1)))
                     .hasMessageContainingAll("argument 2", "LC_ALL", "--file");
         }
+    }
+
+    @Test
+    void shouldDoubtWhatTheCodePageOfWindowsMayHaveChanged() {
+        for (String value : List.of("??", "?\u00f3d?", "L\u00f3dz")) {
+            assertThat(WindowsArguments.doubt(List.of("1", value), "Cp1252"))
+                    .get()
+                    .asString()
+                    .contains("Cp1252")
+                    .doesNotContain(value);
+            assertThat(WindowsArguments.doubt(List.of(value), "UTF-8")).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldDoubtOnlyWhatAWildcardMayHaveBecome(@TempDir Path existing) {
+        assertThat(WindowsArguments.doubt(List.of(existing.toString()), "UTF-8"))
+                .isPresent();
+        assertThat(WindowsArguments.doubt(List.of("", ".", "..", "/", "*.none", "300ms", "a\0:<"), "Cp1252"))
+                .isEmpty();
     }
 
     private static String text(Random random) {

@@ -5,6 +5,7 @@ import dev.confab.cli.PastMoment;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.cli.TextInput;
+import dev.confab.cli.WindowsArguments;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.rollout.RolloutOptions;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "put",
-        description = "Replaces a list as one change: now or later, for ever or for a time, or as a rollout.",
+        description = "Replaces a list as one change: now or later, permanently or temporarily, or as a rollout.",
         footer = {
             "",
             "Examples:",
@@ -42,13 +43,13 @@ import picocli.CommandLine.Parameters;
         })
 final class ListPutCommand extends WriteCommand {
 
-    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private String namespace = "";
 
-    @Parameters(index = "1", paramLabel = "NAME")
+    @Parameters(index = "1", paramLabel = "NAME", description = "The list's key, such as hosts.")
     private String name = "";
 
-    @Parameters(index = "2..*", arity = "0..*", paramLabel = "ITEM")
+    @Parameters(index = "2..*", arity = "0..*", paramLabel = "ITEM", description = "The items, in order.")
     private List<String> items = List.of();
 
     @Option(
@@ -64,7 +65,7 @@ final class ListPutCommand extends WriteCommand {
             names = "--for",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "Bring back the list before it after that time.")
+            description = "Restore the previous list after that time.")
     private @Nullable Duration expiresAfter;
 
     @Option(names = "--at", paramLabel = "TIME", description = "Let it take effect at that time.")
@@ -101,6 +102,7 @@ final class ListPutCommand extends WriteCommand {
     protected Report run(ClusterClient cluster) {
         sealed.check(cluster, namespace);
         cluster.requireList(namespace, name);
+        WindowsArguments.warn(program(), items, "--file");
         Map<String, String> values = file == null ? ClientLists.flattened(name, items) : read(file);
         SealedOption.warnOfSealedTexts(program(), cluster, namespace, values);
         Map<String, @Nullable String> changes =

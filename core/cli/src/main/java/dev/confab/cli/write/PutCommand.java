@@ -6,6 +6,7 @@ import dev.confab.cli.PastMoment;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.cli.TextInput;
+import dev.confab.cli.WindowsArguments;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.rollout.RolloutNotices;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Sets a key, now or later, for ever or for a time.",
+        description = "Sets a key, now or later, permanently or temporarily.",
         footer = {
             "",
             "Examples:",
@@ -40,10 +41,10 @@ import picocli.CommandLine.Parameters;
         })
 public final class PutCommand extends WriteCommand {
 
-    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private String namespace = "";
 
-    @Parameters(index = "1", paramLabel = "KEY")
+    @Parameters(index = "1", paramLabel = "KEY", description = "Such as checkout.timeout.")
     private String key = "";
 
     @Parameters(
@@ -56,14 +57,14 @@ public final class PutCommand extends WriteCommand {
     @Option(
             names = "--file",
             paramLabel = "FILE",
-            description = "Where the value is, - for standard input; a line break at its end is dropped.")
+            description = "Read the value from a UTF-8 file, - for standard input; a line break at its end is dropped.")
     private @Nullable Path file;
 
     @Option(
             names = "--for",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "Bring back the value before it after that time: 30m, 8h.")
+            description = "Restore the previous value after that time: 30m, 8h.")
     private @Nullable Duration expiresAfter;
 
     @Option(names = "--at", paramLabel = "TIME", description = "Let it take effect at that time: 2026-12-24T18:00:00Z.")
@@ -77,7 +78,7 @@ public final class PutCommand extends WriteCommand {
 
     @Option(
             names = "--escape",
-            description = "Store each $${ as $$${, so that readers take it for text and not for a placeholder.")
+            description = "Double the $ of each $${name}, so that readers take it for text and not for a placeholder.")
     private boolean isEscaping;
 
     @Mixin
@@ -129,6 +130,7 @@ public final class PutCommand extends WriteCommand {
 
     private String text(ClusterClient cluster) {
         if (value != null && file == null) {
+            WindowsArguments.warn(program(), List.of(value), "--file");
             return value;
         }
         if (value == null && file != null) {
