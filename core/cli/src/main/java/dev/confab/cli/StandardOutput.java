@@ -2,6 +2,7 @@ package dev.confab.cli;
 
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class StandardOutput extends PrintStream {
 
     private final Descriptor descriptor;
+
+    /** Asked before the first write: later, a file on a lost network drive would look like a pipe. */
+    private final boolean isWindowsPipe = WindowsArguments.IS_WINDOWS && !isFileOnWindows();
 
     StandardOutput() {
         this(new Descriptor());
@@ -31,6 +35,9 @@ final class StandardOutput extends PrintStream {
 
     /** Whether the reader has closed the pipe. Java tells only by a translated message, so a pipe is broken here to learn its text. */
     boolean isPipeClosed() {
+        if (WindowsArguments.IS_WINDOWS) { // it has three errors for that, and its Pipe is a pair of sockets
+            return isWindowsPipe;
+        }
         try {
             Pipe pipe = Pipe.open();
             pipe.source().close();
@@ -40,6 +47,15 @@ final class StandardOutput extends PrintStream {
             return false;
         } catch (IOException e) {
             return failure().equals(e.getMessage());
+        }
+    }
+
+    /** Java computes the available bytes of a file from its size. It peeks into anything else, which the writing end may not do. */
+    private static boolean isFileOnWindows() {
+        try {
+            return new FileInputStream(FileDescriptor.out).available() >= 0;
+        } catch (IOException e) {
+            return false;
         }
     }
 
