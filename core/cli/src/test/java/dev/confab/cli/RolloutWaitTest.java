@@ -36,7 +36,9 @@ final class RolloutWaitTest {
         Ended ended = run("rollout start step/bad limit=many --requests --steps 50% --wait --json");
 
         assertThat(ended.exitCode()).as(ended.out()).isEqualTo(1);
-        assertThat(ended.out()).contains("\"id\":\"r", "\"phase\":", "orders-1", "rejects limit");
+        assertThat(ended.out())
+                .contains("\"id\":\"r", "\"phase\":", "orders-1", "rejects limit")
+                .doesNotContain("openRollouts");
         assertThat(limit.get()).isEqualTo(1);
     }
 
@@ -54,7 +56,7 @@ final class RolloutWaitTest {
 
             // then
             assertThat(ended.exitCode()).as(ended.err()).isEqualTo(1);
-            assertThat(ended.err()).contains("orders-4", "rejects limit");
+            assertThat(ended.err()).contains("orders-4", "rejects limit").doesNotContain("stays open");
             assertThat(limit.get()).isEqualTo(1);
         });
     }

@@ -10,6 +10,7 @@ import dev.confab.internal.api.message.RolloutMessages.RolloutView;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.text.Escapes;
 import dev.confab.rollout.RolloutPhase;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,8 +29,11 @@ abstract class RolloutControlCommand extends WriteCommand {
                 writeOptions.addTo(ApiRequest.of("POST", "rollouts", id, "actions", spec().name())), WriteView.class);
         RolloutView rollout = cluster.rollout(id);
         Written written = new Written(rollout.namespaces(), answer);
+        // The text is printed before the wait, which may end in an abort.
+        List<String> awaited = program().isJson() ? List.of() : List.of(id);
         Report report = step > 0 && rollout.phase() != RolloutPhase.PROMOTED
-                ? wait.reportStep(cluster, program(), written.report(), new WaitOption.AwaitedStep(id, step))
+                ? wait.reportStep(
+                        cluster, program(), written.reportWithout(awaited), new WaitOption.AwaitedStep(id, step))
                 : report(cluster, written);
         RolloutView latest = wait.isGiven() ? cluster.rollout(id) : rollout;
         String summary = latest.summary();
@@ -67,6 +71,6 @@ abstract class RolloutControlCommand extends WriteCommand {
     @Command(name = "promote", description = "Makes the candidates the stable values of everybody.")
     static final class Promote extends RolloutControlCommand {}
 
-    @Command(name = "abort", description = "Takes the candidates back.")
+    @Command(name = "abort", description = "Ends a rollout and returns to the stable values.")
     static final class Abort extends RolloutControlCommand {}
 }

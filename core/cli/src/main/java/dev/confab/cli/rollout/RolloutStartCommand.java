@@ -1,12 +1,15 @@
 package dev.confab.cli.rollout;
 
+import dev.confab.cli.ExitCode;
 import dev.confab.cli.Report;
+import dev.confab.cli.WindowsArguments;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.sealing.SealedOption;
 import dev.confab.cli.write.DryRunReport;
 import dev.confab.cli.write.WriteCommand;
 import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
+import dev.confab.internal.api.message.RolloutMessages.StartedRollout;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,7 +30,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class RolloutStartCommand extends WriteCommand {
 
-    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private String namespace = "";
 
     @Parameters(index = "1..*", arity = "0..*", paramLabel = "KEY=VALUE", description = "The keys to set.")
@@ -59,6 +62,7 @@ public final class RolloutStartCommand extends WriteCommand {
             throw new IllegalArgumentException("a rollout must have keys: give KEY=VALUE or --remove KEY");
         }
         sealed.check(cluster, namespace);
+        WindowsArguments.warn(program(), values, "confab plan and confab apply --steps");
         Map<String, @Nullable String> changes = new TreeMap<>();
         for (String value : values) {
             Map.Entry<String, String> pair =
@@ -72,7 +76,11 @@ public final class RolloutStartCommand extends WriteCommand {
         ApiRequest start =
                 options.addTo(request("POST", "rollouts"), Map.of(namespace, new CandidatesBody(changes)), steps);
         if (!isPreview) {
-            return startRollout(cluster, start).with(RolloutNotices.of(cluster, List.of(namespace)));
+            StartedRollout started = cluster.send(start, StartedRollout.class);
+            Report report = reportStart(cluster, started);
+            // If a node is unwell, the rollout is listed as open until the leader has aborted it.
+            List<String> aborting = report.exitCode() == ExitCode.REFUSED ? List.of(started.id()) : List.of();
+            return report.with(RolloutNotices.of(cluster, List.of(namespace)).without(aborting));
         }
         return DryRunReport.of(cluster.dryRun(start), outgoing.refusal());
     }

@@ -38,10 +38,13 @@ public abstract class WriteCommand extends ClusterCommand {
         return wait.report(cluster, program(), written);
     }
 
-    /** Scripts take standard output for the id, so the plan goes to standard error; with JSON only its warnings do. */
     protected final Report startRollout(ClusterClient cluster, ApiRequest start) {
+        return reportStart(cluster, cluster.send(start, StartedRollout.class));
+    }
+
+    /** Scripts take standard output for the id, so the plan goes to standard error; with JSON only its warnings do. */
+    protected final Report reportStart(ClusterClient cluster, StartedRollout answer) {
         ConfabCommand program = program();
-        StartedRollout answer = cluster.send(start, StartedRollout.class);
         String id = answer.id();
         answer.plan().stream()
                 .filter(line -> !program.isJson() || line.startsWith("warning: "))
