@@ -12,12 +12,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description =
-                "Writes all namespaces with their history to a file, secrets in the clear unless they are sealed, for confab restore.",
+        description = "Saves all namespaces and their history to a file. Unsealed secrets are in the clear.",
         footer = {"", "Example:", "  confab backup shop.backup"})
 final class BackupCommand extends MemberCommand {
 
-    @Parameters(paramLabel = "FILE")
+    @Parameters(paramLabel = "FILE", description = "The file to write.")
     private Path file = Path.of("");
 
     @Mixin

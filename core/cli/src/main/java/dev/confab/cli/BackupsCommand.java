@@ -73,7 +73,7 @@ final class BackupsCommand extends ProgramCommand {
         @Parameters(index = "0", paramLabel = "FROM", description = "A directory or s3://BUCKET/PREFIX.")
         private String from = "";
 
-        @Parameters(index = "1", paramLabel = "TO")
+        @Parameters(index = "1", paramLabel = "TO", description = "The new location.")
         private String to = "";
 
         @Option(

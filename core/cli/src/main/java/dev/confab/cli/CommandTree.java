@@ -34,10 +34,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
@@ -48,6 +52,17 @@ final class CommandTree {
 
     private static final int HELP_WIDTH = 120;
 
+    /** The heading of each group of {@link #commands}, by its first command. */
+    private static final Map<String, String> HEADINGS = Map.of(
+            "get", "Read values",
+            "put", "Change values",
+            "history", "Review and undo changes",
+            "import", "Work with files and Git",
+            "access", "Manage access and secrets",
+            "node", "Run the cluster",
+            "backup", "Back up and recover",
+            "help", "Get help");
+
     private CommandTree() {}
 
     private static Map<String, Supplier<ProgramCommand>> commands() {
@@ -55,49 +70,55 @@ final class CommandTree {
         commands.put("get", GetCommand::new);
         commands.put("explain", ExplainCommand::new);
         commands.put("find", FindCommand::new);
+        commands.put("watch", WatchCommand::new);
         commands.put("put", PutCommand::new);
         commands.put("remove", RemoveCommand::new);
         commands.put("list", ListCommand::new);
+        commands.put("rollout", RolloutCommand::new);
+        commands.put("pending", PendingCommand::new);
+        commands.put("schema", SchemaCommand::new);
+        commands.put("history", HistoryCommand::new);
+        commands.put("diff", DiffCommand::new);
+        commands.put("rollback", RollbackCommand::new);
+        commands.put("label", LabelCommand::new);
         commands.put("import", ImportCommand::new);
         commands.put("export", ExportCommand::new);
         commands.put("plan", PlanCommand::new);
         commands.put("apply", ApplyCommand::new);
-        commands.put("history", HistoryCommand::new);
-        commands.put("diff", DiffCommand::new);
-        commands.put("rollback", RollbackCommand::new);
-        commands.put("rollout", RolloutCommand::new);
-        commands.put("schema", SchemaCommand::new);
-        commands.put("label", LabelCommand::new);
-        commands.put("pending", PendingCommand::new);
-        commands.put("watch", WatchCommand::new);
-        commands.put("status", StatusCommand::new);
         commands.put("access", AccessCommand::new);
         commands.put("tenant", TenantCommand::new);
         commands.put("quota", QuotaCommand::new);
-        commands.put("limits", LimitsCommand::new);
         commands.put("seal", SealCommand::new);
         commands.put("sealing", SealingCommand::new);
         commands.put("node", NodeCommand::new);
-        commands.put("backup", BackupCommand::new);
-        commands.put("backups", BackupsCommand::new);
-        commands.put("restore", RestoreCommand::new);
-        commands.put("recover", RecoverCommand::new);
+        commands.put("status", StatusCommand::new);
+        commands.put("limits", LimitsCommand::new);
         commands.put("promote", PromoteCommand::new);
         commands.put("demote", DemoteCommand::new);
         commands.put("transfer-leadership", TransferLeadershipCommand::new);
         commands.put("upgrade-rules", UpgradeRulesCommand::new);
+        commands.put("backup", BackupCommand::new);
+        commands.put("backups", BackupsCommand::new);
+        commands.put("restore", RestoreCommand::new);
+        commands.put("recover", RecoverCommand::new);
+        commands.put("help", HelpCommand::new);
         return commands;
     }
 
-    /** Of the commands only those that the arguments name, which saves a quarter of a second; all if they name none. */
+    /** Of the commands only those that the arguments name, which saves a quarter of a second; all if they name none, or for help. */
     static CommandLine of(ConfabCommand program, Console console, List<String> arguments) {
         CommandLine all = new CommandLine(program);
         Map<String, Supplier<ProgramCommand>> commands = commands();
-        if (!Collections.disjoint(commands.keySet(), arguments)) {
+        if (!Collections.disjoint(commands.keySet(), arguments)
+                && Collections.disjoint(List.of("help", "--help", "-h"), arguments)) {
             commands.keySet().retainAll(arguments);
         }
         commands.forEach((name, command) -> all.addSubcommand(name, command.get()));
         arrangeHelp(all);
+        listCommandsFirst(all);
+        if (!console.isTerminal()) { // in Git Bash, picocli takes even a pipe for a terminal
+            all.setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF));
+        }
         return all.setOut(writer(console.out()))
                 .setErr(writer(console.err()))
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -132,19 +153,21 @@ final class CommandTree {
             if (takesValues && !first.matches("--[a-z-]+")) { // so may this one
                 return unmatched.isUnknownOption()
                         ? "an argument that begins with - is no option, and before a value that begins so must be --"
-                        : "there is one argument too many; quote a value with blanks";
+                        : "there is one argument too many; quote a value with blanks"
+                                + (WindowsArguments.IS_WINDOWS ? ", and give one with * or ? with --file" : "");
             }
+            CommandSpec spec = failure.getCommandLine().getCommandSpec();
             if (unmatched.isUnknownOption()) {
-                return "there is no option " + first + ", and before a value that begins so must be --";
+                String similar =
+                        Suggestions.of(first.split("=", 2)[0], spec.optionsMap().keySet());
+                return "there is no option " + first + similar + ", and before a value that begins so must be --";
             }
-            boolean isCommand = failure.getCommandLine().getParent() == null
-                    || command instanceof AccessCommand
-                    || command instanceof SealingCommand
-                    || command instanceof BackupsCommand
-                    || command instanceof QuotaCommand
-                    || command instanceof LimitsCommand
-                    || command instanceof TenantCommand;
-            return isCommand ? "there is no command " + first : first + " is one argument too many";
+            Set<String> names = spec.parent() == null
+                    ? commands().keySet()
+                    : spec.subcommands().keySet();
+            return names.isEmpty() || !spec.positionalParameters().isEmpty()
+                    ? first + " is one argument too many"
+                    : "there is no command " + first + Suggestions.of(first, names);
         }
         return String.valueOf(failure.getMessage());
     }
@@ -161,12 +184,31 @@ final class CommandTree {
         });
     }
 
+    private static void listCommandsFirst(CommandLine program) {
+        Map<String, IHelpSectionRenderer> sections = program.getHelpSectionMap();
+        sections.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        sections.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST);
+        sections.put(UsageMessageSpec.SECTION_KEY_PARAMETER_LIST, CommandTree::groupedCommands);
+    }
+
+    private static String groupedCommands(Help help) {
+        StringBuilder text = new StringBuilder();
+        help.subcommands().forEach((name, command) -> {
+            if (HEADINGS.containsKey(name)) {
+                text.append(help.createHeading("%n%s:%n", HEADINGS.get(name)));
+            }
+            String summary = command.commandSpec().usageMessage().description()[0];
+            text.append(String.format(Locale.ROOT, "  %-20s %s%n", name, summary));
+        });
+        return text.toString();
+    }
+
     /** Those that all commands have are in the program's own help alone. */
     private static String ownOptions(Help help) {
         List<OptionSpec> own = help.commandSpec().options().stream()
                 .filter(option -> !option.inherited())
                 .toList();
         return help.optionListExcludingGroups(own)
-                + "\nAlso --json, --timeout and how to connect: see confab --help.\n";
+                + help.createHeading("%nFor --json, --timeout and how to connect, see confab --help.%n");
     }
 }

@@ -27,17 +27,18 @@ import picocli.CommandLine.ScopeType;
         synopsisSubcommandLabel = "COMMAND",
         versionProvider = ConfabCommand.Version.class,
         description =
-                "Reads and changes the configuration of a Confab cluster, through a URL or as a member for a moment.",
+                "Reads and changes the configuration of a Confab cluster, through a URL or by joining it briefly.",
+        optionListHeading = "%nOptions, before or after the command:%n",
         footer = {
             "",
             "Examples:",
             "  confab --url https://confab.example:7602 --token-file ~/.confab-token get prod/acme/orders",
             "  confab --cluster shop --seeds 10.0.0.5:7600,10.0.0.6:7600 get prod/acme/orders checkout.timeout",
             "",
-            "What is not said here comes from the environment (CONFAB_CLUSTER, CONFAB_SEEDS, CONFAB_TLS_KEY, ...),",
+            "An option that is not given comes from the environment (CONFAB_CLUSTER, CONFAB_SEEDS, CONFAB_TLS_KEY, ...),",
             "then from the file of --config (confab.cluster, confab.seeds, confab.tls.key, ...).",
             "",
-            "Exit codes: 0 done, 1 refused or conflict, 2 wrong call, 3 no quorum."
+            "Exit codes: 0 done, 1 refused or conflict, 2 wrong arguments, 3 no quorum."
         })
 public final class ConfabCommand {
 

@@ -18,8 +18,8 @@ final class ConnectionOptions {
             names = "--config",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "Where the options below are if not here: .properties, .yml or .json;"
-                    + " CONFAB_CONFIG or ~/.confab.properties by default.")
+            description = "A .properties, .yml or .json file with the options below;%n"
+                    + "by default CONFAB_CONFIG or ~/.confab.properties.")
     private @Nullable Path config;
 
     @Option(names = "--cluster", paramLabel = "NAME", scope = ScopeType.INHERIT, description = "The cluster's name.")

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
 @Command(
-        description = "Takes its vote from a node; another gets it if one can.",
+        description = "Makes a voter a follower. Another node replaces it if possible.",
         footer = {"", "Example:", "  confab demote orders-2"})
 final class DemoteCommand extends VoterCommand {
 

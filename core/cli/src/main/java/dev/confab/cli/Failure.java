@@ -50,7 +50,8 @@ public final class Failure {
                 "the history begins at revision "
                         + problem.details(Problem.Gone.class).oldestReadable() + ", nothing before it can be read";
             case RULES_UPGRADE_REQUIRED ->
-                "the cluster decides by the rules of an older release: run upgrade-rules once every node has this one";
+                "the cluster uses the protocol version of an older release: run upgrade-rules once every node has this"
+                        + " release and none will go back";
             case DENIED -> "denied: " + denial(problem);
 
             case INVALID_VALUE -> invalid(problem, UnaryOperator.identity());

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
 @Command(
-        description = "Gives a node with a data directory a vote.",
+        description = "Makes a node a voter. It needs a data directory.",
         footer = {"", "Example:", "  confab promote orders-2"})
 final class PromoteCommand extends VoterCommand {
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Puts a backup into the empty data directory of one node, to begin the cluster again from it.",
+        description = "Puts a backup into the empty data directory of one node, to restart the cluster from it.",
         footer = {
             "",
             "Example:",

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 
 @Command(
-        description = "Lets another voter lead.",
+        description = "Makes another voter the leader.",
         footer = {"", "Example:", "  confab transfer-leadership orders-2"})
 final class TransferLeadershipCommand extends VoterCommand {
 

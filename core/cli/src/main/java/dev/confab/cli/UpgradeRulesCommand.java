@@ -6,7 +6,10 @@ import dev.confab.internal.json.Json;
 import picocli.CommandLine.Command;
 
 @Command(
-        description = "Lets the voters use what their new release adds. An older release cannot vote any more then.",
+        description = {
+            "Raises the cluster's protocol version. This cannot be undone.",
+            "Older releases can then no longer vote: run it once every node has the new release and none will go back."
+        },
         footer = {"", "Example:", "  confab upgrade-rules"})
 final class UpgradeRulesCommand extends AdminCommand {
 

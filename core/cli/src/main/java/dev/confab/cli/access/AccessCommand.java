@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
-        description = "Lists who may change what, and whether that is enforced. Changes both.",
+        description = "Lists, grants, revokes and enforces permissions.",
         subcommands = {
             AccessGrantCommand.class,
             AccessRevokeCommand.class,

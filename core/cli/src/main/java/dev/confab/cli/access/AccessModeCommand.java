@@ -58,7 +58,7 @@ abstract class AccessModeCommand extends PermissionCommand {
         }
     }
 
-    @Command(name = "enforce", description = "Denies what no grant allows, after it showed what that would have hit.")
+    @Command(name = "enforce", description = "Denies what no grant allows. First shows what would have been denied.")
     static final class Enforce extends AccessModeCommand {
 
         @Mixin

@@ -28,7 +28,11 @@ final class AccessRevokeCommand extends PermissionCommand {
     @Parameters(index = "0", paramLabel = "PRINCIPAL", description = AccessGrantCommand.PRINCIPAL)
     private String principal = "";
 
-    @Parameters(index = "1..*", paramLabel = "NAMESPACE", hideParamSyntax = true)
+    @Parameters(
+            index = "1..*",
+            paramLabel = "NAMESPACE",
+            hideParamSyntax = true,
+            description = "Such as prod/acme/orders.")
     private List<String> arguments = List.of();
 
     @Mixin

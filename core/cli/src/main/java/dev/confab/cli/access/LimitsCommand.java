@@ -46,7 +46,7 @@ public final class LimitsCommand extends PermissionCommand {
             footer = {"", "Example:", "  confab limits set namespaces 20000"})
     static final class SetLimit extends PermissionCommand {
 
-        @Parameters(index = "0", paramLabel = "LIMIT")
+        @Parameters(index = "0", paramLabel = "LIMIT", description = "As confab limits lists it.")
         private String limit = "";
 
         @Parameters(index = "1", paramLabel = "MAX", description = "A number, or a size such as 2MiB.")

@@ -70,11 +70,11 @@ public final class QuotaCommand extends PermissionCommand {
 
     @Command(
             name = "set",
-            description = "Changes bounds of a prefix's quota; a new one begins as the standard.",
+            description = "Changes a prefix's quota; a new one starts from the defaults.",
             footer = {"", "Example:", "  confab quota set prod/acme namespaces=1000 daily-bytes=8MiB"})
     static final class SetQuota extends PermissionCommand {
 
-        @Parameters(index = "0", paramLabel = "PREFIX")
+        @Parameters(index = "0", paramLabel = "PREFIX", description = "A namespace, and all below it.")
         private String prefix = "";
 
         @Parameters(
@@ -99,7 +99,7 @@ public final class QuotaCommand extends PermissionCommand {
     @Command(name = "remove", description = "Removes the quota of a prefix.")
     static final class RemoveQuota extends PermissionCommand {
 
-        @Parameters(paramLabel = "PREFIX")
+        @Parameters(paramLabel = "PREFIX", description = "A namespace, and all below it.")
         private String prefix = "";
 
         @Mixin

@@ -46,14 +46,14 @@ import picocli.CommandLine.Parameters;
         })
 final class TenantAddCommand extends PermissionCommand {
 
-    @Parameters(paramLabel = "PREFIX")
+    @Parameters(paramLabel = "PREFIX", description = "A namespace, and all below it.")
     private String prefix = "";
 
     @Option(
             names = "--admin",
             required = true,
             paramLabel = "PRINCIPAL",
-            description = "Gets ADMIN there, and reads the lower layers; may be repeated.")
+            description = "Required. Gets ADMIN there, and reads the lower layers; may be repeated.")
     private List<String> administrators = List.of();
 
     @Option(

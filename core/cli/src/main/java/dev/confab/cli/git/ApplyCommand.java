@@ -35,8 +35,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description =
-                "Writes exactly what plan saved, as one change; nothing if one of its namespaces has changed since.",
+        description = "Writes a saved plan as one change, unless one of its namespaces has changed since.",
         footer = {
             "",
             "Examples:",

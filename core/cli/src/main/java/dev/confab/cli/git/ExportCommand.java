@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Writes a namespace for import, or all for plan; secrets in the clear unless they are sealed.",
+        description = "Exports one namespace or all to files. Secrets are in the clear unless they are sealed.",
         footer = {
             "",
             "Examples:",
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class ExportCommand extends ClusterCommand {
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private @Nullable String namespace;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "Standard output by default.")

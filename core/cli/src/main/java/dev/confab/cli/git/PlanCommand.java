@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Shows what would make the cluster equal to the files of a directory, and saves that for apply.",
+        description = "Compares a directory of files with the cluster, and saves the changes for apply.",
         footer = {
             "",
             "Examples:",
@@ -49,13 +49,13 @@ import picocli.CommandLine.Parameters;
 public final class PlanCommand extends ClusterCommand {
     private static final String LEFT_ALONE = "left alone without a file or --prune: ";
 
-    @Parameters(paramLabel = "DIRECTORY")
+    @Parameters(paramLabel = "DIRECTORY", description = "Has a file for each namespace.")
     private Path directory = Path.of("");
 
     @Option(names = "--out", paramLabel = "FILE", description = "Save the plan for confab apply.")
     private @Nullable Path out;
 
-    @Option(names = "--check", description = "End with 1 if the cluster differs from the files.")
+    @Option(names = "--check", description = "Exit with 1 if the cluster differs from the files.")
     private boolean isChecking;
 
     @Option(names = "--prune", description = "Also remove the values and schemas that have no file.")

@@ -19,10 +19,10 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Example:", "  confab list remove prod/acme/orders hosts --item 0"})
 final class ListRemoveCommand extends WriteCommand {
 
-    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private String namespace = "";
 
-    @Parameters(index = "1", paramLabel = "NAME")
+    @Parameters(index = "1", paramLabel = "NAME", description = "The list's key, such as hosts.")
     private String name = "";
 
     @Option(names = "--item", paramLabel = "INDEX", description = "Only that item, from 0; the later ones move up.")

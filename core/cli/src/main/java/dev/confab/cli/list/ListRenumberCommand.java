@@ -14,10 +14,10 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Example:", "  confab list renumber prod/acme/orders hosts"})
 final class ListRenumberCommand extends WriteCommand {
 
-    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private String namespace = "";
 
-    @Parameters(index = "1", paramLabel = "NAME")
+    @Parameters(index = "1", paramLabel = "NAME", description = "The list's key, such as hosts.")
     private String name = "";
 
     @Override

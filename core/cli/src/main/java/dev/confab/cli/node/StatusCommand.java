@@ -14,8 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
-        description =
-                "Shows who leads, who votes, how far each node is, and what is wrong. Ends with 3 if nobody leads.",
+        description = "Shows the leader, the voters, each node's revision and problems. Exits with 3 without a leader.",
         footer = {"", "Example:", "  confab status --check"})
 public final class StatusCommand extends ClusterCommand {
 
@@ -26,12 +25,12 @@ public final class StatusCommand extends ClusterCommand {
             description = "How long to wait for word from all nodes; 1s by default, hundreds of them take longer.")
     private Duration wait = Duration.ofSeconds(1);
 
-    @Option(names = "--check", description = "End with 1 if there is a problem, for monitoring and pipelines.")
+    @Option(names = "--check", description = "Exit with 1 if there is a problem, for monitoring and pipelines.")
     private boolean isChecking;
 
     @Option(
             names = "--fail-on-vanished",
-            description = "As --check, and also end with 1 if a node vanished within the last hour without leaving.")
+            description = "As --check, and also exit with 1 if a node vanished within the last hour without leaving.")
     private boolean failsOnVanished;
 
     @Override

@@ -29,10 +29,10 @@ import picocli.CommandLine.Parameters;
         })
 public final class DiffCommand extends ClusterCommand {
 
-    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private String namespace = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "FROM")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FROM", description = "The earlier moment.")
     private @Nullable String from;
 
     @Parameters(index = "2", arity = "0..1", paramLabel = "TO", description = "Now by default.")

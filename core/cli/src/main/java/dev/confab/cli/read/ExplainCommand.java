@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Shows from which layer an application gets a key, or each of its keys, and what that overrides.",
+        description = "Shows which layer each of an application's values comes from, and what it overrides.",
         footer = {
             "",
             "Example:",

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Lists the keys and values of all namespaces that contain a text. Ends with 1 if there is none.",
+        description = "Searches the keys and values of all namespaces. Exits with 1 if nothing matches.",
         footer = {"", "Example:", "  confab find db-old.example.com --in prod"})
 public final class FindCommand extends ClusterCommand {
 

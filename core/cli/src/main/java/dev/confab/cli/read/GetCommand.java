@@ -26,15 +26,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description =
-                "Prints a value and a line break. Without KEY, lists the keys; without NAMESPACE, the namespaces.",
+        description = "Prints a value. Without KEY, lists the keys; without NAMESPACE, the namespaces.",
         footer = {"", "Example:", "  confab get prod/acme/orders checkout.timeout"})
 public final class GetCommand extends ClusterCommand {
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE", description = "For instance prod/acme/orders.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private @Nullable String namespace;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "For instance checkout.timeout.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "Such as checkout.timeout.")
     private @Nullable String key;
 
     @Override

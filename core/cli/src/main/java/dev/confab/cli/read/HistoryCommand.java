@@ -43,10 +43,10 @@ public final class HistoryCommand extends ClusterCommand {
     /** What the audit has in place of a value under a sealed prefix. */
     private static final Pattern PLACEHOLDER = Pattern.compile("<sealed:[0-9a-f]{16}>|<not sealed yet>");
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private @Nullable String namespace;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "KEY")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "Such as checkout.timeout.")
     private @Nullable String key;
 
     @Option(

@@ -27,8 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description =
-                "Prints changes as they come, a line for each key, until you end it. Says on standard error if it loses the cluster.",
+        description = {"Prints changes as they happen, one line per key.", "Warns if it loses the cluster."},
         footer = {"", "Example:", "  confab watch prod/acme/orders"})
 public final class WatchCommand extends ClusterCommand {
 
@@ -38,7 +37,7 @@ public final class WatchCommand extends ClusterCommand {
     private static final Duration WAIT = Duration.ofSeconds(20);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private String namespace = "";
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "This key only.")

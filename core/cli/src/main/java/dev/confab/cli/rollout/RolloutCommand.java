@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 @Command(
-        description = "Lists rollouts: changes that a few nodes or requests get first. Starts and steers them.",
+        description = "Lists, starts and controls rollouts: changes that a few nodes or requests get first.",
         subcommands = {
             RolloutStartCommand.class,
             RolloutShowCommand.class,

@@ -19,7 +19,7 @@ public final class RolloutOptions {
             names = "--observe",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "How long all must stay well at each step; 5m by default.")
+            description = "How long the nodes must stay healthy at each step; 5m by default.")
     private @Nullable Duration observation;
 
     @Option(names = "--requests", description = "For requests within all nodes, not for nodes.")

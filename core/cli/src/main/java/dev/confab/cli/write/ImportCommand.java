@@ -21,11 +21,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Writes a file of properties, YAML or JSON into a namespace as one change, after it showed it.",
+        description = "Imports a properties, YAML or JSON file as one change. Shows the difference first.",
         footer = {"", "Example:", "  confab import prod/acme/orders application.yml --profile prod --dry-run"})
 public final class ImportCommand extends WriteCommand {
 
-    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private String namespace = "";
 
     @Parameters(index = "1", paramLabel = "FILE", description = "- for standard input, with --format.")
@@ -47,7 +47,7 @@ public final class ImportCommand extends WriteCommand {
     @Option(names = "--replace", description = "Remove the keys that the file does not name.")
     private boolean isReplacing;
 
-    @Option(names = "--dry-run", description = "Show what would change, and what is against it; write nothing.")
+    @Option(names = "--dry-run", description = "Show what would change, and why it would be refused; write nothing.")
     private boolean isDryRun;
 
     @Mixin

@@ -14,15 +14,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description =
-                "Gives the present revision of a namespace a name, for diff and rollback; without a name lists them.",
+        description = "Names a revision of a namespace, for diff and rollback. Without LABEL, lists the labels.",
         footer = {"", "Example:", "  confab label prod/acme/orders release-2026-12"})
 public final class LabelCommand extends WriteCommand {
 
-    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private String namespace = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "LABEL")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "LABEL", description = "Such as release-7.")
     private @Nullable String label;
 
     @Option(names = "--revision", paramLabel = "N", description = "An earlier revision.")

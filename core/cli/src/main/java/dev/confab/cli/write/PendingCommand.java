@@ -14,7 +14,7 @@ import java.util.function.BinaryOperator;
 import picocli.CommandLine.Command;
 
 @Command(
-        description = "Lists what the cluster will change by itself: ends of temporary values, scheduled changes.",
+        description = "Lists scheduled changes and temporary values.",
         subcommands = CancelCommand.class,
         footer = {"", "Example:", "  confab pending"})
 public final class PendingCommand extends ClusterCommand {

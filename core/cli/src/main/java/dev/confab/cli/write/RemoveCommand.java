@@ -16,10 +16,10 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Example:", "  confab remove prod/acme/orders checkout.old --because OPS-77"})
 public final class RemoveCommand extends WriteCommand {
 
-    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private String namespace = "";
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY", description = "Such as checkout.timeout.")
     private List<String> keys = List.of();
 
     @Mixin

@@ -16,11 +16,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Brings a namespace, or some keys of it, back to what it was, as one new change.",
+        description = "Returns a namespace, or some of its keys, to an earlier state, as one new change.",
         footer = {"", "Example:", "  confab rollback prod/acme/orders --to \"30m ago\" --preview"})
 public final class RollbackCommand extends WriteCommand {
 
-    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private String namespace = "";
 
     @Parameters(index = "1..*", arity = "0..*", paramLabel = "KEY", description = "These keys only.")
@@ -29,10 +29,14 @@ public final class RollbackCommand extends WriteCommand {
     @Option(names = "--list", paramLabel = "NAME", description = "That list only, as a whole; may be repeated.")
     private List<String> lists = List.of();
 
-    @Option(names = "--to", required = true, paramLabel = "MOMENT", description = PastMoment.SYNTAX)
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "MOMENT",
+            description = "Required: " + PastMoment.SYNTAX + ".")
     private String moment = "";
 
-    @Option(names = "--with-rules", description = "Bring back the rules for its values too.")
+    @Option(names = "--with-rules", description = "Roll back the schema too.")
     private boolean isWithRules;
 
     @Option(names = "--preview", description = "Show what would change and write nothing.")

@@ -24,10 +24,10 @@ import picocli.CommandLine.Parameters;
 /** Changes rules of a schema as one commit, after it showed the difference. Used once. */
 abstract class SchemaChangeCommand extends WriteCommand {
 
-    @Parameters(index = "0", paramLabel = "NAMESPACE")
+    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private String namespace = "";
 
-    @Option(names = "--dry-run", description = "Show what would change, and what is against it; write nothing.")
+    @Option(names = "--dry-run", description = "Show what would change, and why it would be refused; write nothing.")
     private boolean isDryRun;
 
     @Mixin

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Example:", "  confab schema prod/acme/orders > orders.schema"})
 public final class SchemaCommand extends ClusterCommand {
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
     private @Nullable String namespace;
 
     @Option(names = "--with-secrets", description = "Also print rules whose default or one-of looks like a secret.")

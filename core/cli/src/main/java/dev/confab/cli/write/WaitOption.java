@@ -33,13 +33,13 @@ public final class WaitOption {
             preprocessor = OptionalTime.class,
             converter = BoundedTime.class,
             description = "Wait until the nodes have applied it, " + DEFAULT + " at most by default."
-                    + " Ends with 1 if a node rejects a value, with 3 if the time is over.")
+                    + " Exits with 1 if a node rejects a value, with 3 if the time is over.")
     private @Nullable Duration atMost;
 
     @Option(
             names = "--fail-on-vanished",
             description =
-                    "As --wait, and end with 3 if a node vanished within the last hour without leaving. For a step of a rollout it only waits.")
+                    "As --wait, and exit with 3 if a node vanished within the last hour without leaving. For a step of a rollout it only waits.")
     private boolean failsOnVanished;
 
     /** Takes the next argument only if it is a time, so that {@code --wait} may stand before the namespace. */
