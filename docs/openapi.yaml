@@ -127,8 +127,8 @@ paths:
       operationId: putList
       summary: Replaces a list.
       description: A transaction or a rollout does that if it also removes the key NAME[..]. A rollback of that key rolls the list back.
-      parameters: [{name: expiresAfter, in: query, schema: {$ref: '#/components/schemas/Duration'}, description: Then the earlier list comes back. Needs rules 6.},
-                   {name: effectiveAt, in: query, schema: {type: string, format: date-time}, description: Schedules it. Needs rules 6.},
+      parameters: [{name: expiresAfter, in: query, schema: {$ref: '#/components/schemas/Duration'}, description: Then the earlier list comes back. Needs protocol version 6.},
+                   {name: effectiveAt, in: query, schema: {type: string, format: date-time}, description: Schedules it. Needs protocol version 6.},
                    {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
                    {$ref: '#/components/parameters/IfMatch'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewList'}}}}
@@ -136,7 +136,7 @@ paths:
     delete:
       operationId: removeList
       summary: Removes a list.
-      parameters: [{name: effectiveAt, in: query, schema: {type: string, format: date-time}, description: Schedules it. Needs rules 6.},
+      parameters: [{name: effectiveAt, in: query, schema: {type: string, format: date-time}, description: Schedules it. Needs protocol version 6.},
                    {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
                    {$ref: '#/components/parameters/IfMatch'}]
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
@@ -449,7 +449,7 @@ paths:
     post:
       operationId: startRollout
       summary: Gives new values to more and more nodes or requests, and then to all.
-      parameters: [{name: fromPlan, in: query, schema: {type: boolean}, description: Lets a later plan abort it. Ignored before rules 5.},
+      parameters: [{name: fromPlan, in: query, schema: {type: boolean}, description: Lets a later plan abort it. Ignored before protocol version 5.},
                    {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
                    {$ref: '#/components/parameters/IfMatch'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RolloutStart'}}}}
