@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ManualTest {
 
     private static final Pattern JAVA = Pattern.compile("```java\n(?:package [\\w.]+;\n)?(.*?)```", Pattern.DOTALL);
+    private static final Pattern JAVADOC_CODE = Pattern.compile("<pre>\\{@code\n(.*?)}</pre>", Pattern.DOTALL);
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```");
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#]*)#?([^)]*)\\)");
     private static final Pattern URL = Pattern.compile("https?://\\S+");
@@ -49,6 +50,15 @@ final class ManualTest {
         assertThat(missing)
                 .as("Java in %s that is in no class of dev.confab.manual", page)
                 .isEmpty();
+    }
+
+    @Test
+    void shouldShowCodeThatRunsInTheJavadocOverview() {
+        String overview = text(Repository.ROOT.resolve("core/src/main/javadoc/overview.html"));
+
+        assertThat(JAVADOC_CODE.matcher(overview).results().map(block -> block.group(1)))
+                .isNotEmpty()
+                .allMatch(EXAMPLES::contains, "is in a class of dev.confab.manual");
     }
 
     @ParameterizedTest
