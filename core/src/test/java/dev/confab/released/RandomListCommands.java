@@ -3,14 +3,17 @@ package dev.confab.released;
 import dev.confab.internal.history.RollbackNote;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.OrderWrites;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.model.ImportMode;
+import dev.confab.schema.Rule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +25,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Random commands on the items of lists, for {@link ReleasedDecisions}. There are few lists, so that temporary values, schedules, rollouts
+ * Random commands on lists and their items, for {@link ReleasedDecisions}. There are few lists, so that temporary values, schedules, rollouts
  * and rollbacks often meet in one, and leave gaps. Not thread-safe.
  */
 final class RandomListCommands {
@@ -58,7 +61,7 @@ final class RandomListCommands {
     Command next(Instant now) {
         past.add(state.get());
         String namespace = random.oneOf(NAMESPACES);
-        return switch (random.nextInt(20)) {
+        return switch (random.nextInt(22)) {
             case 0, 1, 2 -> new Command.Update(List.of(), operations(namespace, null), random.nextBoolean());
             case 3, 4 -> new Command.Update(List.of(), operations(namespace, lifetime()), false);
             case 5, 6 -> schedule(namespace, now.plusSeconds(random.nextInt(200)));
@@ -66,6 +69,8 @@ final class RandomListCommands {
             case 12 -> assign(namespace);
             case 13 -> rollback(namespace);
             case 14 -> cancel(random.nextBoolean() ? SystemNamespaces.expiry(namespace) : SystemNamespaces.SCHEDULED);
+            case 15 -> importInOrder(namespace);
+            case 16 -> changeListRule(namespace);
             default -> new Command.Tick();
         };
     }
@@ -119,6 +124,14 @@ final class RandomListCommands {
             }
             case 2, 3 -> setItem(edit, list, firstFree(namespace, list), true);
             case 4 -> edit.put(random.oneOf(OTHER_KEYS), random.nextBoolean() ? random.oneOf(VALUES) : null);
+            case 5, 6 -> {
+                String pattern = list.get(0);
+                edit.put(ListKeys.whole(pattern.substring(0, pattern.indexOf("[#]"))), null);
+                int size = random.nextInt(ITEMS_MAX);
+                for (int index = 0; index < size; index++) {
+                    setItem(edit, list, index, true);
+                }
+            }
             default -> setItem(edit, List.of(random.oneOf(list)), random.nextInt(ITEMS_MAX), random.nextInt(4) > 0);
         }
         return edit;
@@ -170,6 +183,27 @@ final class RandomListCommands {
     private Command assign(String namespace) {
         ImportMode mode = random.nextInt(4) == 0 ? ImportMode.REPLACE : ImportMode.MERGE;
         return new Command.Assign(List.of(), List.of(new Assignment(namespace, mode, edit(namespace))));
+    }
+
+    /** As from a file whose keys are not sorted. */
+    private Command importInOrder(String namespace) {
+        List<String> keys =
+                random.oneOf(List.of(List.of("timeout", "hosts[0]", "hosts[1]"), List.of("z", "timeout", "a")));
+        SortedMap<String, @Nullable String> values = new TreeMap<>();
+        keys.forEach(key -> values.put(key, random.oneOf(VALUES)));
+        Assignment file = new Assignment(namespace, random.oneOf(List.of(ImportMode.values())), values);
+        return new Command.Assign(List.of(), OrderWrites.with(state.get(), file, keys));
+    }
+
+    /** Sets or removes the rule that refuses a gap. */
+    private Command changeListRule(String namespace) {
+        Rule rule = Rule.wholeList("hosts");
+        String schema = SystemNamespaces.schema(namespace);
+        Operation change = random.nextInt(3) == 0
+                ? new Operation.Put(schema, rule.target(), rule.text())
+                : new Operation.Remove(schema, rule.target());
+        return new Command.Checked(
+                new Command.Update(List.of(), List.of(change), false), List.of(), random.nextBoolean());
     }
 
     /** Of the whole namespace or of some keys, as {@link dev.confab.Rollback} sends it. */

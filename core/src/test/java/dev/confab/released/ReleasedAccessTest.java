@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The grants and sealed values that released versions wrote hold in this build. */
 @Tag("cluster")
 @ParameterizedClass
-@ValueSource(strings = {"0.3.0", "0.4.0"})
+@ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0"})
 final class ReleasedAccessTest {
 
     @TempDir

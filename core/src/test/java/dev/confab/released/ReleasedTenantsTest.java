@@ -18,17 +18,25 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The quotas, exact reads and rollouts that a pod of release 0.4.0 left when it closed hold in this build. */
+/** The quotas, exact reads and rollouts that a pod of a released version left when it closed hold in this build. */
 @Tag("cluster")
+@ParameterizedClass
+@ValueSource(strings = {"0.4.0", "0.5.0"})
 final class ReleasedTenantsTest {
+
+    @Parameter
+    private String release = "";
 
     @TempDir
     private Path home;
 
     @BeforeEach
     void unpack() throws IOException {
-        ReleasedFiles.unpack(new ReleasedFiles("0.4.0").open("tenants.zip"), home);
+        ReleasedFiles.unpack(new ReleasedFiles(release).open("tenants.zip"), home);
     }
 
     @Test
