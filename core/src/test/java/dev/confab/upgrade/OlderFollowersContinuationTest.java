@@ -46,8 +46,8 @@ final class OlderFollowersContinuationTest {
     @Test
     void shouldGetLaterWritesAndReadItsAuditLog() throws IOException {
         // given
-        for (String version : List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0")) {
-            clusters.add(new Cluster(home.resolve(version), Release.released(version), FreePorts.addresses(3)));
+        for (String version : Release.versions().toList()) {
+            clusters.add(new Cluster(home.resolve(version), version, FreePorts.addresses(3)));
         }
         clusters.forEach(Cluster::startFirstPod);
         clusters.forEach(cluster -> cluster.writeAndAwait("before", 1));
@@ -65,10 +65,10 @@ final class OlderFollowersContinuationTest {
 
     /** Both are seeds, so the cluster has the rules under which the older one can vote. */
     @Test
-    void shouldReportAVoterOfTheLastReleaseThatHasNoBackups() throws IOException {
+    void shouldReportAVoterOfAnOlderReleaseThatHasNoBackups() throws IOException {
         String own = FreePorts.address();
         String old = FreePorts.address();
-        clusters.add(new Cluster(home, Release.released("0.4.0"), List.of(own, old, old)));
+        clusters.add(new Cluster(home, "0.4.0", List.of(own, old, old)));
         try (Confab node = Confab.start(ConfabOptions.builder()
                 .cluster("upgrade")
                 .node("new")
@@ -95,13 +95,17 @@ final class OlderFollowersContinuationTest {
         private @Nullable Confab pod;
         private volatile String report = "";
 
-        Cluster(Path home, Release release, List<String> addresses) throws IOException {
+        Cluster(Path home, String version, List<String> addresses) throws IOException {
             this.addresses = addresses;
             this.home = home;
             this.backups = Files.createDirectories(home.resolve("backups"));
             List<String> command = new ArrayList<>(NodeProcess.java());
-            command.set(command.indexOf("-cp") + 1, release.classPath());
-            command.addAll(List.of(Follower.class.getName(), home.resolve("old").toString()));
+            command.set(command.indexOf("-cp") + 1, Release.released(version).classPath());
+            // With a data directory, a release that supports the newest rules would take the closing pod's vote.
+            String directory = Release.WITH_OLDER_RULES.contains(version)
+                    ? home.resolve("old").toString()
+                    : Follower.NO_DIRECTORY;
+            command.addAll(List.of(Follower.class.getName(), directory));
             command.addAll(addresses);
             NodeRun life = new NodeRun("old", 1);
             this.follower = NodeProcess.start(life, command, Map.of(), followerLog(), (run, line) -> report = line);
@@ -159,17 +163,21 @@ final class OlderFollowersContinuationTest {
     /** Prints its value and the revisions in its audit log for each line of input. Calls only the API of 0.1.0. */
     static final class Follower {
 
+        static final String NO_DIRECTORY = "none";
+
         private Follower() {}
 
         /** Takes its directory, the addresses of both pods, and its own. */
         public static void main(String[] arguments) throws IOException {
-            try (Confab confab = Confab.start(ConfabOptions.builder()
+            ConfabOptions.Builder options = ConfabOptions.builder()
                     .cluster("upgrade")
                     .node("old")
-                    .dataDirectory(Path.of(arguments[0]))
                     .seeds(arguments[1], arguments[2])
-                    .listen(arguments[3])
-                    .build())) {
+                    .listen(arguments[3]);
+            if (!arguments[0].equals(NO_DIRECTORY)) {
+                options.dataDirectory(Path.of(arguments[0]));
+            }
+            try (Confab confab = Confab.start(options.build())) {
                 confab.awaitReady(Duration.ofMinutes(1));
                 for (int read = System.in.read(); read >= 0; read = System.in.read()) {
                     if (read == '\n') {

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A follower with the jars of an earlier release, in a cluster that believes only voters and enforces grants. */
 @Tag("cluster")
@@ -28,14 +28,11 @@ final class OlderFollowersTest {
     private static final String NAMESPACE = "prod/acme/orders";
 
     @ParameterizedTest
-    @CsvSource({
-        "0.1.0, InvalidValueException, must be granted WRITE",
-        "0.2.0, InvalidValueException, must be granted WRITE",
-        "0.3.0, PermissionDeniedException, needs WRITE",
-        "0.4.0, PermissionDeniedException, needs WRITE"
-    })
-    void shouldReadAndWriteWhatItsCertificateIsGranted(
-            String version, String exception, String denial, @TempDir Path home) {
+    @MethodSource("dev.confab.upgrade.Release#versions")
+    void shouldReadAndWriteWhatItsCertificateIsGranted(String version, @TempDir Path home) {
+        boolean knowsGrants = !version.equals("0.1.0") && !version.equals("0.2.0");
+        String exception = knowsGrants ? "PermissionDeniedException" : "InvalidValueException";
+        String denial = knowsGrants ? "needs WRITE" : "must be granted WRITE";
         Release released = Release.released(version);
         try (TestCluster cluster = TestCluster.of(home, 1)
                 .tuned(options ->

@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nodes with the released jars and nodes of this build are one cluster, and replace each other while it works. */
 @Tag("cluster")
@@ -41,7 +41,7 @@ final class RollingUpgradeTest {
 
     /** Proves that both releases read each other's messages, logs, snapshots and directories. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0"})
+    @MethodSource("dev.confab.upgrade.Release#versions")
     void shouldLoseNoWriteWhileNodesAreUpgradedAndRolledBack(String version) throws IOException {
         // given
         Release released = Release.released(version);
@@ -93,15 +93,15 @@ final class RollingUpgradeTest {
         cluster.requireAllAtWork(number);
     }
 
+    /** By default only the newest of them: unlike 0.1.0, it names the release that it needs. */
+    static Stream<String> versionsWithOlderRules() {
+        return Release.ARE_ALL_TESTED ? Release.WITH_OLDER_RULES.stream() : Stream.of("0.4.0");
+    }
+
     /** Proves that a voter and a follower that are too old for the rules disturb nobody, and take part again once they are upgraded. */
     @ParameterizedTest
-    @CsvSource({
-        "0.1.0, the ledger failed",
-        "0.2.0, Upgrade it to release 0.5.0",
-        "0.3.0, Upgrade it to release 0.5.0",
-        "0.4.0, Upgrade it to release 0.5.0"
-    })
-    void shouldGoOnWithNodesThatAreTooOldForTheRules(String version, String problem) throws IOException {
+    @MethodSource("versionsWithOlderRules")
+    void shouldGoOnWithNodesThatAreTooOldForTheRules(String version) throws IOException {
         // given
         Release released = Release.released(version);
         cluster.start(thisBuild, released, thisBuild, thisBuild);
@@ -119,7 +119,7 @@ final class RollingUpgradeTest {
         cluster.replace(voter, released);
 
         // then
-        cluster.awaitProblem(voter, problem);
+        cluster.awaitProblem(voter, version.equals("0.1.0") ? "the ledger failed" : "Upgrade it to release 0.5.0");
         cluster.requireAllAtWork(voter);
         assertThat(cluster.voters()).doesNotContain(follower);
 
