@@ -59,7 +59,7 @@
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <spring-boot.version>4.1.2</spring-boot.version>
+    <spring-boot.version>4.2.0</spring-boot.version>
 
     <!-- What we build and test with. -->
     <asm.version>9.10.1</asm.version>
@@ -71,24 +71,25 @@
     <junit.version>5.14.4</junit.version>
     <nullaway.version>0.14.4</nullaway.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <spring-framework.version>7.0.10</spring-framework.version>
+    <spring-framework.version>7.1.0</spring-framework.version>
     <tink.version>1.24.0</tink.version>
 
-    <!-- Slow tests run with -Pslow, and rounds under faults by hand with -Psoak. -->
-    <confab.tests/>
-    <confab.tests.excluded>soak | (cluster &amp; (slow | alone))</confab.tests.excluded>
+    <!-- What mvn test runs; docs/internals/testing.md explains the tags. -->
+    <confab.tests>!(slow | system | alone | soak)</confab.tests>
+    <simulation.seeds>1</simulation.seeds>
+    <confab.tests.slow.phase>integration-test</confab.tests.slow.phase>
     <confab.tests.log-to-files>true</confab.tests.log-to-files>
-    <!-- Real nodes mostly wait, so more tests run at once than there are cores. -->
-    <confab.tests.forks>4</confab.tests.forks>
+    <!-- Each JVM loads and compiles the same code again, so a module takes more only if its clusters wait, or its tests compute much. -->
+    <confab.tests.forks>1</confab.tests.forks>
     <!-- Set by the modules that have tests with @Execution(CONCURRENT). -->
     <confab.tests.concurrent>false</confab.tests.concurrent>
-    <confab.tests.slow.phase>none</confab.tests.slow.phase>
-    <!-- The code of most tests is seldom hot, so the optimizing compiler would only take a core from them. -->
-    <confab.tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</confab.tests.jvm>
-    <confab.tests.default.jvm>${confab.tests.jvm} ${confab.tests.gc}</confab.tests.default.jvm>
-    <!-- Modules without clusters take the serial collector: it is cheaper, and its pauses cause no election there. -->
-    <confab.tests.gc/>
-    <!-- The same order in every clone. In core this one begins with the longest tests, those of upgrades. -->
+    <!-- The code of most tests is seldom hot, so the optimizing compiler would only take a core from them.
+         The serial collector is the cheapest; the initial sizes spare it full collections, whose pauses could cause an election. -->
+    <confab.tests.jvm>-Xms384m -Xmx1g -XX:+UseSerialGC -XX:MetaspaceSize=192m -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</confab.tests.jvm>
+    <!-- The user's JVM options would change what tests and their child processes print, or clash with their flags. -->
+    <surefire.excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</surefire.excludedEnvironmentVariables>
+    <failsafe.excludedEnvironmentVariables>${surefire.excludedEnvironmentVariables}</failsafe.excludedEnvironmentVariables>
+    <!-- The same order in every clone. -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
 
     <!-- Set by the modules whose classes are rewritten, see CONTRIBUTING.md. -->
@@ -442,6 +443,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <argLine>${confab.tests.jvm}</argLine>
+            <forkCount>${confab.tests.forks}</forkCount>
             <systemPropertyVariables>
               <confab.shared>${confab.shared}</confab.shared>
               <confab.tests.log-to-files>${confab.tests.log-to-files}</confab.tests.log-to-files>
@@ -456,34 +459,20 @@
               <id>default-test</id>
               <configuration>
                 <groups>${confab.tests}</groups>
-                <excludedGroups>${confab.tests.excluded}</excludedGroups>
-                <argLine>${confab.tests.default.jvm}</argLine>
-                <forkCount>${confab.tests.forks}</forkCount>
+                <systemPropertyVariables>
+                  <simulation.seeds>${simulation.seeds}</simulation.seeds>
+                </systemPropertyVariables>
               </configuration>
             </execution>
             <execution>
-              <id>cluster</id>
+              <id>slow</id>
               <phase>${confab.tests.slow.phase}</phase>
               <goals>
                 <goal>test</goal>
               </goals>
               <configuration>
-                <argLine>${confab.tests.jvm}</argLine>
-                <forkCount>${confab.tests.forks}</forkCount>
-                <groups>cluster</groups>
-                <excludedGroups>soak | alone</excludedGroups>
-              </configuration>
-            </execution>
-            <execution>
-              <!-- These check how soon something happens, and have the machine to themselves. All are slow. -->
-              <id>alone</id>
-              <phase>${confab.tests.slow.phase}</phase>
-              <goals>
-                <goal>test</goal>
-              </goals>
-              <configuration>
-                <argLine>${confab.tests.jvm}</argLine>
-                <groups>alone</groups>
+                <groups>(slow | seeded) &amp; !(system | alone | soak)</groups>
+                <reportNameSuffix>slow</reportNameSuffix>
               </configuration>
             </execution>
           </executions>
@@ -656,7 +645,7 @@
 
     <plugins>
       <plugin>
-        <!-- Plugins of one phase run in this order: the profile lint compiles again, then desugar, then forbiddenapis. -->
+        <!-- Plugins of one phase run in this order: the profile lint compiles again, then desugar. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
       </plugin>
@@ -732,7 +721,7 @@
           <execution>
             <!-- Calls that depend on the locale, time zone or charset of the machine. -->
             <id>machine</id>
-            <phase>process-test-classes</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -745,7 +734,7 @@
           <execution>
             <!-- Threads of the JDK that outlive the application of a container; programs with a main of their own may use them. -->
             <id>undeployed</id>
-            <phase>process-test-classes</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -819,29 +808,55 @@
       </properties>
     </profile>
     <profile>
-      <!-- After mvn verify, with an older netty.version; see .ci/run. The library stays compiled as applications get it. -->
-      <id>oldest</id>
+      <!-- After a build, with older libraries; see .ci/run. The library stays compiled as applications get it. -->
+      <id>older-spring-boot</id>
+      <activation>
+        <property>
+          <name>older-spring-boot</name>
+        </property>
+      </activation>
       <properties>
+        <!-- The tests of our code on Netty. core/spring adds its own. -->
+        <surefire.includes>**/transport/**/*Test,**/ThreeNodesTest,**/HttpListenerTest,**/ApiServerTest,**/WaitsTest,**/StatusPageTest</surefire.includes>
+        <confab.tests>!soak</confab.tests>
+        <confab.tests.slow.phase>none</confab.tests.slow.phase>
         <maven.main.skip>true</maven.main.skip>
-        <confab.tests>netty | (cluster &amp; slow)</confab.tests>
-        <confab.tests.excluded>soak | alone</confab.tests.excluded>
-        <!-- Upgrades take too long to run twice, and the profile older-spring-boot runs the tests of Spring. -->
-        <surefire.excludes>dev/confab/upgrade/**,dev/confab/**/spring/**,**/*$*</surefire.excludes>
+        <forbiddenapis.skip>true</forbiddenapis.skip>
         <mdep.skip>true</mdep.skip>
         <skipITs>true</skipITs>
       </properties>
     </profile>
     <profile>
-      <!-- All tests but the rounds under faults. Those without a cluster run apart, with the optimizing compiler, which finds other races. -->
-      <id>slow</id>
-      <properties>
-        <confab.tests.excluded>soak | cluster</confab.tests.excluded>
-        <confab.tests.slow.phase>test</confab.tests.slow.phase>
-        <confab.tests.default.jvm/>
-      </properties>
+      <!-- mvn verify -Psystem runs the system tests in place of the quick and the slow ones. -->
+      <id>system</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <groups>alone</groups>
+                  <forkCount>1</forkCount>
+                </configuration>
+              </execution>
+              <execution>
+                <id>slow</id>
+                <configuration>
+                  <groups>system &amp; !(alone | soak)</groups>
+                  <!-- Real nodes mostly wait, so more tests run at once than there are cores. -->
+                  <forkCount>4</forkCount>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
-      <!-- Whoever names a test wants it, also a slow one, and wants to see its log. -->
+      <!-- Whoever names a test wants all of it, also a slow one, and wants to see its log. -->
       <id>named-test</id>
       <activation>
         <property>
@@ -849,9 +864,11 @@
         </property>
       </activation>
       <properties>
-        <confab.tests.excluded>soak</confab.tests.excluded>
+        <confab.tests>!soak</confab.tests>
+        <simulation.seeds/>
         <confab.tests.slow.phase>none</confab.tests.slow.phase>
         <confab.tests.log-to-files>false</confab.tests.log-to-files>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
     <profile>
@@ -859,10 +876,6 @@
       <id>soak</id>
       <properties>
         <confab.tests>soak</confab.tests>
-        <confab.tests.excluded/>
-        <confab.tests.log-to-files>false</confab.tests.log-to-files>
-        <skipITs>true</skipITs>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
     <profile>
@@ -924,7 +937,6 @@
                   <compilerArgs combine.children="append">
                     <!-- Each module starts two compilers, which are done before optimized code would pay. -->
                     <arg>-J-XX:TieredStopAtLevel=1</arg>
-                    <arg>-J-XX:+UseSerialGC</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>

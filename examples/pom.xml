@@ -20,8 +20,6 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
     <exec.skip>false</exec.skip>
-    <!-- These tests start JVMs without flags, as a newcomer does, and one of those keeps two cores busy. -->
-    <confab.tests.forks>1</confab.tests.forks>
   </properties>
 
   <dependencies>

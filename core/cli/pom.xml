@@ -18,8 +18,6 @@
   <properties>
     <confab.module>dev.confab.cli</confab.module>
     <confab.desugar.phase>process-test-classes</confab.desugar.phase>
-    <!-- So that the longest test, DeploymentTest, begins early. -->
-    <surefire.runOrder>alphabetical</surefire.runOrder>
   </properties>
 
   <dependencies>

@@ -18,6 +18,7 @@
   <properties>
     <confab.desugar.phase>process-test-classes</confab.desugar.phase>
     <confab.tests.concurrent>true</confab.tests.concurrent>
+    <confab.tests.forks>4</confab.tests.forks>
   </properties>
 
   <dependencies>

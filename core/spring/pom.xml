@@ -20,7 +20,7 @@
     <spring-cloud-gateway.version>5.0.5</spring-cloud-gateway.version>
     <spring-cloud-openfeign.version>5.0.4</spring-cloud-openfeign.version>
     <resilience4j.version>2.4.0</resilience4j.version>
-    <confab.tests.spring-cloud.phase>test</confab.tests.spring-cloud.phase>
+    <spring-cloud.boot.version>4.1.2</spring-cloud.boot.version>
   </properties>
 
   <dependencies>
@@ -110,16 +110,45 @@
           <execution>
             <!-- These libraries configure themselves into every application, so the other tests must not see them. -->
             <id>spring-cloud</id>
-            <phase>${confab.tests.spring-cloud.phase}</phase>
+            <phase>${confab.tests.slow.phase}</phase>
             <goals>
               <goal>test</goal>
             </goals>
             <configuration>
               <test>SpringCloudTest, LiveEqualsFreshTest</test>
               <reportNameSuffix>spring-cloud</reportNameSuffix>
-              <argLine>${confab.tests.jvm} -XX:+UseSerialGC -Dconfab.spring-cloud=true -Dsimulation.seeds=1</argLine>
-              <forkCount>2</forkCount>
+              <argLine>${confab.tests.jvm} -Dconfab.spring-cloud=true -Dsimulation.seeds=1</argLine>
+              <!-- Spring Cloud refuses to start on the newest Boot. -->
+              <classpathDependencyExcludes>
+                <classpathDependencyExclude>org.springframework:*</classpathDependencyExclude>
+                <classpathDependencyExclude>org.springframework.boot:*</classpathDependencyExclude>
+              </classpathDependencyExcludes>
               <additionalClasspathDependencies>
+                <additionalClasspathDependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-autoconfigure</artifactId>
+                  <version>${spring-cloud.boot.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-actuator</artifactId>
+                  <version>${spring-cloud.boot.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-health</artifactId>
+                  <version>${spring-cloud.boot.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-cache</artifactId>
+                  <version>${spring-cloud.boot.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.springframework.boot</groupId>
+                  <artifactId>spring-boot-test</artifactId>
+                  <version>${spring-cloud.boot.version}</version>
+                </additionalClasspathDependency>
                 <additionalClasspathDependency>
                   <groupId>org.springframework.cloud</groupId>
                   <artifactId>spring-cloud-starter-gateway-server-webflux</artifactId>
@@ -168,16 +197,21 @@
 
   <profiles>
     <profile>
-      <!-- Skips the execution spring-cloud if -Dtest is set. -->
-      <id>named-test</id>
-      <activation>
-        <property>
-          <name>test</name>
-        </property>
-      </activation>
-      <properties>
-        <confab.tests.spring-cloud.phase>none</confab.tests.spring-cloud.phase>
-      </properties>
+      <id>system</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>spring-cloud</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Runs the compiled tests with an older Spring Boot, see CONTRIBUTING.md. -->
@@ -187,10 +221,6 @@
           <name>older-spring-boot</name>
         </property>
       </activation>
-      <properties>
-        <!-- That Spring Cloud needs Boot 4. -->
-        <confab.tests.spring-cloud.phase>none</confab.tests.spring-cloud.phase>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -205,7 +235,6 @@
                 <configuration>
                   <!-- That one names types of 4.0; the test of examples/spring sees the health on Boot 3 too. -->
                   <test>*Test, !MonitoringAutoConfigurationTest</test>
-                  <argLine>${confab.tests.jvm}</argLine>
                   <forkCount>2</forkCount>
                   <classpathDependencyExcludes>
                     <classpathDependencyExclude>org.springframework:*</classpathDependencyExclude>

@@ -17,7 +17,7 @@
 
   <properties>
     <confab.desugar.phase>process-test-classes</confab.desugar.phase>
-    <confab.tests.gc>-XX:+UseSerialGC</confab.tests.gc>
+    <confab.tests.forks>2</confab.tests.forks>
   </properties>
 
   <dependencies>

@@ -16,10 +16,13 @@
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
-    <application.spring-boot.version>4.1.2</application.spring-boot.version>
+    <application.spring-boot.version>4.2.0</application.spring-boot.version>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <exec.skip>true</exec.skip>
+    <argLine>-Xmx512m -XX:TieredStopAtLevel=1</argLine>
+    <surefire.excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</surefire.excludedEnvironmentVariables>
+    <failsafe.excludedEnvironmentVariables>${surefire.excludedEnvironmentVariables}</failsafe.excludedEnvironmentVariables>
   </properties>
 
   <dependencyManagement>
@@ -143,7 +146,6 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-XX:TieredStopAtLevel=1</argLine>
           <systemPropertyVariables>
             <application.jar>${project.build.directory}/${project.build.finalName}.jar</application.jar>
           </systemPropertyVariables>

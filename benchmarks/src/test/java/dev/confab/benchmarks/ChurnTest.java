@@ -6,8 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Holds a node to the bound on its heap that the guide states. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class ChurnTest {
 
     @Test

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The harnesses run and give figures; what they are is nobody's business here. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class SmokeTest {
 
     private static final Scale TINY = new Scale(1, Duration.ofMillis(100), 1, 0);

@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults of certificates and connections reach {@code awaitReady}, the status, the page and the metrics. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class NetworkProblemsTest {
 
     private static final char[] PASSWORD = "changeit".toCharArray();

@@ -11,8 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** An application in a container that lives on when the application is undeployed. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class RedeployTest {
 
     @TempDir

@@ -46,8 +46,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three voters and a tenant's follower, with TLS and tokens. Each test has namespaces of its own. */
-@Tag("cluster")
-@Tag("slow")
 final class AccessTest {
 
     private static final String ORDERS = "cert:orders.acme.example";
@@ -83,6 +81,7 @@ final class AccessTest {
     }
 
     @Test
+    @Tag("system")
     void shouldAllowExactlyWhatIsGrantedAtTheTimeOfEachWrite() {
         Random random = new Random(28);
         List<String> namespaces = List.of("r", "r/acme", "r/acme2", "r/acme/orders");
@@ -149,6 +148,7 @@ final class AccessTest {
     }
 
     @Test
+    @Tag("system")
     void shouldNeverFallBackFromATokenToTheCertificate() {
         admin.grant(ORDERS, "fallback", Right.WRITE).join();
         Credential expired = Credential.jwt(issuer.token("erin", List.of(), Duration.ofMinutes(-5)));
@@ -164,6 +164,7 @@ final class AccessTest {
     }
 
     @Test
+    @Tag("system")
     void shouldGetTheTokenOnceForEachCallOnTheCallersThread() {
         admin.grant("user:frank", "threads", Right.WRITE).join();
         List<Thread> threads = new CopyOnWriteArrayList<>();
@@ -186,6 +187,7 @@ final class AccessTest {
     }
 
     @Test
+    @Tag("system")
     void shouldLetOnlyAdministratorsOfEverythingManageTheCluster() {
         String leader = "node-" + cluster.leader();
         admin.grant(ORDERS, "tenant", Right.ADMIN).join();
@@ -205,6 +207,7 @@ final class AccessTest {
     }
 
     @Test
+    @Tag("system")
     void shouldDenyTheLeadersCommandsToEveryNodeInEveryMode() {
         admin.turnOff().join();
 
@@ -215,6 +218,7 @@ final class AccessTest {
     }
 
     @Test
+    @Tag("system")
     void shouldAllowAndReportWhileObserving() {
         admin.observe().join();
 
@@ -228,6 +232,7 @@ final class AccessTest {
     }
 
     @Test
+    @Tag("system")
     void shouldSayWhatARevocationDoesNotEnd() {
         admin.grant("user:gina", "left", Right.READ).join();
         admin.grant("user:gina", "left/web", Right.WRITE).join();
@@ -240,6 +245,7 @@ final class AccessTest {
     }
 
     @Test
+    @Tag("system")
     void shouldTakeAHostNameInAnyCase() {
         String typed = "cert:Orders.Acme.Example";
         admin.grant(typed, "case", Right.WRITE).join();
@@ -253,6 +259,7 @@ final class AccessTest {
     }
 
     @Test
+    @Tag("system")
     void shouldExplainARight() {
         admin.grant("user:hal", "why", Right.READ).join();
         admin.grant("group:why", "why/web", Right.SCHEMA).join();
@@ -267,6 +274,7 @@ final class AccessTest {
     }
 
     @Test
+    @Tag("system")
     void shouldLeaveNoTokenInAFileOrLog() throws IOException {
         admin.grant("user:ida", "traces", Right.WRITE).join();
         String token = issuer.token("ida");
@@ -289,6 +297,7 @@ final class AccessTest {
     }
 
     @Test
+    @Tag("system")
     void shouldRefuseATokenOnANodeThatDoesNotKnowTheVoters() {
         try (Confab alone = Confab.startInMemory()) {
             assertThatThrownBy(() -> alone.as(Credential.jwt("a.b.c"))).hasMessageContaining("Tls.voters");

@@ -234,8 +234,7 @@ final class AutomaticBackupsTest {
     }
 
     @Test
-    @Tag("cluster")
-    @Tag("slow")
+    @Tag("system")
     void shouldRestoreOnAllSeedsAndReportAFailingDirectoryWithoutHoldingUpWrites() throws IOException {
         // given
         long first;

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node reads that ships with a bundle: that, until it has a configuration of its own. */
-@Tag("cluster")
 final class BundleStartTest {
 
     private static final Duration SHORT = Duration.ofMillis(200);
@@ -61,6 +60,7 @@ final class BundleStartTest {
 
     /** Proves that all dead and nothing on disk is a start with the bundle, in no more time than was asked for. */
     @Test
+    @Tag("slow")
     void shouldServeTheBundleWhereNobodyIsThere() {
         List<WatchEvent> heard = new CopyOnWriteArrayList<>();
         long began = System.nanoTime();

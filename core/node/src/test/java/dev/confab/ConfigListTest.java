@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,6 +103,7 @@ final class ConfigListTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTakeTimeInProportionToALargeNamespace() {
         ConfigMap map = confab.map("app");
         Map<String, String> values = new HashMap<>();

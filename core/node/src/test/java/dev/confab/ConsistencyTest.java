@@ -30,8 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * What three voters and a guest agree on while all write. Each test has its own namespaces. Tests that leave more
  * guests or large values behind run last, because those would slow down the others.
  */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ConsistencyTest {
 

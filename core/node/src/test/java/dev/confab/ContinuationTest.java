@@ -37,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Real pods after the orderly end of their cluster. Crashes and races around the claim are in {@code FoundingSimulationTest}. */
-@Tag("cluster")
 final class ContinuationTest {
 
     @TempDir
@@ -117,6 +116,7 @@ final class ContinuationTest {
 
     @Test
     @Execution(CONCURRENT)
+    @Tag("slow")
     void shouldLetAReturningLastVoterLeadOnlyByAClaim() throws IOException {
         found().close();
         Confab returned = ready(pod("first"));
@@ -150,6 +150,7 @@ final class ContinuationTest {
 
     @Test
     @Execution(CONCURRENT)
+    @Tag("slow")
     void shouldWaitForASilentAddressAndMeanwhileNotBeReadyWithAnOldCopy() throws IOException {
         // given
         Confab old = found();
@@ -193,6 +194,7 @@ final class ContinuationTest {
     /** The pods on the copy reach the same counter of epochs as the living cluster, and then a higher one. */
     @Test
     @Execution(CONCURRENT)
+    @Tag("slow")
     void shouldNeverOverwriteALivingClusterFromACopyOfItsDirectory() throws IOException {
         // given
         found().close();

@@ -22,8 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** A node whose copy on disk fails, is damaged, or is another cluster's. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class CopyOnDiskTest {
 
     private static final String COPY = "replica.snapshot";

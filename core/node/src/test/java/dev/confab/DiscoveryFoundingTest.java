@@ -27,8 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Real nodes with the option {@code founders}. The discovery lists them by a host name that none of them advertises. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class DiscoveryFoundingTest {
 
     /** Turns on datagrams, which do not name the cluster. */

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Enforcing with options that differ between nodes. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class EnforcingTest {
 
     @Test

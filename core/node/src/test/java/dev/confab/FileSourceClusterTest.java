@@ -21,8 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three voters that follow the same directory. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class FileSourceClusterTest {
 
     @TempDir

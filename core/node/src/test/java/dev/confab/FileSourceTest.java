@@ -21,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,6 +102,7 @@ final class FileSourceTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGoOnAndEndThoughACallbackHangs() throws Exception {
         CountDownLatch isCalled = new CountDownLatch(1);
         CountDownLatch mayReturn = new CountDownLatch(1);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The first start of a cluster on a disk without room: its nodes name the disk, and go on when it has room. */
-@Tag("cluster")
+@Tag("slow")
 final class FirstStartTest {
 
     @TempDir

@@ -26,8 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three voters and fifty nodes beside them, some of which are killed, leave and come while changes are made. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class FleetTest {
 
     private static final int GUESTS = 40;

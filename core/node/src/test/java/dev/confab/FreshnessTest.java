@@ -42,6 +42,7 @@ final class FreshnessTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldBeLiveWhereThereIsNobodyElse() {
         try (Confab confab = Confab.startInMemory()) {
             Freshness found = confab.awaitLive(SOON);
@@ -90,6 +91,7 @@ final class FreshnessTest {
 
     /** Proves that a node with nothing says so, blocks no longer than asked, and never throws for that. */
     @Test
+    @Tag("slow")
     void shouldKnowThatItHasNothing() {
         List<Integer> ports = FreePorts.ports(2);
         ConfabOptions lonely = ConfabOptions.builder()
@@ -111,8 +113,7 @@ final class FreshnessTest {
 
     /** Proves the whole way: live everywhere, old and alone when two of three are gone, from the disk after a restart, and back. */
     @Test
-    @Tag("cluster")
-    @Tag("slow")
+    @Tag("system")
     void shouldGrowOldWithoutAMajorityAndYoungAgainWithIt() throws Exception {
         cluster = TestCluster.of(home, 3)
                 .tuned(options -> options.liveWithin(Duration.ofSeconds(5)))

@@ -9,10 +9,8 @@ import dev.confab.testing.LogCapture;
 import dev.confab.testing.TestAuthority;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("cluster")
 final class FullHistoryTest {
 
     @Test

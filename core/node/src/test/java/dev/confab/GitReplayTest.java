@@ -1,8 +1,8 @@
 package dev.confab;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.confab.fixtures.Programs;
 import dev.confab.format.ConfigFile;
 import dev.confab.format.ConfigFormat;
 import dev.confab.history.HistoryOptions;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A repository of configuration files, made by git itself, is brought in commit by commit: what was at each equals {@code git show},
  * and so does a rollback to it. Skipped, with a word, where there is no git.
  */
-@Tag("cluster")
+@Tag("slow")
 final class GitReplayTest {
 
     private static final int COMMITS = 40;
@@ -44,7 +44,7 @@ final class GitReplayTest {
 
     @Test
     void shouldEqualWhatGitShowsAtEachCommit() throws IOException, InterruptedException {
-        assumeTrue(hasGit(), "git is not on the path of this machine: nothing was replayed");
+        Programs.assumeRuns("git", "--version");
         repository = Files.createDirectory(home.resolve("repository"));
         List<String> hashes = commits();
         try (Confab confab = start()) {
@@ -115,19 +115,6 @@ final class GitReplayTest {
                         .history(HistoryOptions.DEFAULT)
                         .build())
                 .awaitReady(Duration.ofSeconds(30));
-    }
-
-    private boolean hasGit() throws InterruptedException {
-        try {
-            return new ProcessBuilder("git", "--version")
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start()
-                            .waitFor()
-                    == 0;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private String git(String... arguments) throws IOException, InterruptedException {

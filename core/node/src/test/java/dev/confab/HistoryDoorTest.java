@@ -8,7 +8,6 @@ import dev.confab.history.PastCommit;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,7 +49,6 @@ final class HistoryDoorTest {
         }
     }
 
-    @Tag("cluster")
     @Test
     void shouldRememberAcrossARestart() {
         // given

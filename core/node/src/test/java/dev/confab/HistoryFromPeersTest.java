@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that begins with a snapshot tells of what was before it all the same. */
-@Tag("cluster")
 final class HistoryFromPeersTest {
 
     private static final String ORDERS = "prod/acme/orders";

@@ -25,8 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Disks that are emptied, exchanged or of another cluster: who a node is does not follow from its name. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class IdentityTest {
 
     private static final Duration SHORT = Duration.ofSeconds(1);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.model.ImportMode;
 import dev.confab.model.InvalidValueException;
 import dev.confab.rollout.Step;
@@ -22,13 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("cluster")
 final class InitialValuesTest {
 
     private static final PublicSealKey KEY =
@@ -139,8 +136,7 @@ final class InitialValuesTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeededTest(3)
     void shouldUndoRandomWrites(long seed) throws IOException {
         write("n0.properties", "k0=1\nk1=1\nk2=1\nneeded=1");
         write("n0.schema", "needed: required");

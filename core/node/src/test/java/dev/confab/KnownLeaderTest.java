@@ -5,12 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.testing.TestCluster;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node without a vote says of the leader. */
-@Tag("cluster")
 final class KnownLeaderTest {
 
     @Test

@@ -21,8 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Application code in a node: on which threads it runs, and whom it harms when it is slow or throws, namely nobody. */
-@Tag("cluster")
-@Tag("slow")
 final class ListenersTest {
 
     private final CountDownLatch gate = new CountDownLatch(1);
@@ -61,6 +59,7 @@ final class ListenersTest {
     }
 
     @Test
+    @Tag("system")
     void shouldGoOnWhileAListenerBlocks() {
         Confab node = cluster.node(0);
         ConfigMap map = node.map("app");
@@ -88,6 +87,7 @@ final class ListenersTest {
     }
 
     @Test
+    @Tag("system")
     void shouldGoOnWhileAListenerThrows() {
         ConfigMap map = cluster.node(0).map("app");
         List<Long> thrown = new CopyOnWriteArrayList<>();
@@ -108,6 +108,7 @@ final class ListenersTest {
     }
 
     @Test
+    @Tag("system")
     void shouldGoOnWhileTheDependentOfAFutureBlocks() {
         ConfigMap map = cluster.node(0).map("app");
         List<Long> heard = new CopyOnWriteArrayList<>();

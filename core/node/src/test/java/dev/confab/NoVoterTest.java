@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A brand-new node where no voter is left. */
-@Tag("cluster")
 final class NoVoterTest {
 
     @TempDir
@@ -21,7 +20,7 @@ final class NoVoterTest {
 
     /** Proves that a node that never votes brings a new one in, with all that it has, and that this takes no ten seconds. */
     @Test
-    @Tag("slow")
+    @Tag("system")
     void shouldTakeItsStateFromAPlainNodeWhenNoVoterLives() {
         try (TestCluster cluster = TestCluster.of(home, 3).startAll()) {
             Confab plain = cluster.join("plain");

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.access.Right;
+import dev.confab.fixtures.SeededTest;
 import dev.confab.gossip.transport.Tls;
 import dev.confab.model.Outcome;
 import dev.confab.testing.FakeS3;
@@ -26,7 +27,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,11 +34,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** After all pods have closed in order, every acknowledged write comes back, unless its answer has warned of that. */
-@Tag("cluster")
 @Execution(CONCURRENT)
 final class OrderlyCloseTest {
 
@@ -67,12 +64,7 @@ final class OrderlyCloseTest {
         pods.close();
     }
 
-    static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("seeds", 4));
-    }
-
-    @ParameterizedTest
-    @MethodSource("seeds")
+    @SeededTest(4)
     void shouldBackUpEveryWriteWithoutAWarningWhicheverPodIsLast(long seed) {
         // given
         Random random = new Random(new SplittableRandom(seed).nextLong());
@@ -126,6 +118,7 @@ final class OrderlyCloseTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldWarnWhileTheLastSuccessorHasNoBackupsAndHandBackToOneThatHas() {
         Confab first = pods.ready(pods.pod().backups(directory));
         Confab successor = pods.ready(pods.pod());
@@ -149,6 +142,7 @@ final class OrderlyCloseTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTurnBackupsOnToAnotherPlaceAndOffByRollingReleases() {
         String bucket = s3.newBackups();
         pods.ready(pods.pod());
@@ -169,6 +163,7 @@ final class OrderlyCloseTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldWriteAndCloseInTimeWhileTheBucketIsFrozen() {
         String bucket = s3.newBackups();
         Confab pod = pods.ready(pods.pod().backups(bucket).closeWithin(Duration.ofSeconds(5)));
@@ -182,6 +177,7 @@ final class OrderlyCloseTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldSayWhetherGrantsAndSealsAreBackedUpAndRetryTheLastBackup() {
         String bucket = s3.newBackups();
         Tls tls = TestAuthority.tls(TestAuthority.VOTER).voters(TestAuthority.VOTER);

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Proves what a node says of the others, and that it tells who comes and goes. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class PeersTest {
 
     @RegisterExtension

@@ -27,8 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with founders is ready only if it has the whole state and could take over a vote. The clusters that it joins have seeds. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class PodReadinessTest {
 
     @TempDir

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** A recovery keeps the newest of all copies and backups, or refuses. The only voter returns with an old copy of its disk. */
-@Tag("cluster")
 final class RecoverNewestTest {
 
     private static final Recovery LOOK = Recovery.look().survey(Duration.ofSeconds(1));
@@ -49,6 +48,7 @@ final class RecoverNewestTest {
 
     @Test
     @Execution(CONCURRENT)
+    @Tag("slow")
     void shouldTakeTheCopyOfAFollowerOnlyIfItsCertificateIsTrusted() throws IOException {
         // given
         Confab voter = startAfterSavingItsDisk(voter());

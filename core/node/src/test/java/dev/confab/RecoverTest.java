@@ -22,8 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** A majority of the voters is lost for good, and one node goes on. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class RecoverTest {
 
     private static final Recovery SHORT = Recovery.look().survey(Duration.ofSeconds(3));

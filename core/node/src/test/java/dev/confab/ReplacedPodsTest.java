@@ -24,14 +24,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deployments and scaling keep the cluster: no write is lost, repeated or failed, and nobody intervenes. */
-@Tag("cluster")
 final class ReplacedPodsTest {
 
     @TempDir
     private Path home;
 
     @Test
-    @Tag("slow")
+    @Tag("system")
     @Execution(CONCURRENT)
     void shouldKeepTheClusterFromOnePodToThreeAndBack() {
         try (Pods pods = new Pods(home, 1, UnaryOperator.identity())) {
@@ -48,7 +47,7 @@ final class ReplacedPodsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("system")
     @Execution(CONCURRENT)
     void shouldGiveTheVoteToAHolderOfCandidatesIfNoOtherPodRemains() {
         try (Pods pods = new Pods(home, 2, UnaryOperator.identity())) {

@@ -21,8 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Three voters that go and come back, alone, together, and elsewhere. */
-@Tag("cluster")
-@Tag("slow")
 final class RestartTest {
 
     private static final Duration SHORT = Duration.ofSeconds(1);
@@ -44,6 +42,7 @@ final class RestartTest {
 
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldServeFromItsDiskWithoutAnyPeer() {
         cluster.startAll();
         cluster.node(0).map("app").put("a", "1").join();
@@ -66,6 +65,7 @@ final class RestartTest {
     /** Proves that what an application binds once, right after its start, is what the cluster has, and not what the disk had. */
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldReadWhatWasWrittenWhileItWasAway() {
         cluster.startAll();
         cluster.node(0).map("app").put("pool", "5").join();
@@ -85,6 +85,7 @@ final class RestartTest {
     /** Proves that nobody is waited for whose machine says that it is down. */
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldNotWaitForNodesThatAreDown() {
         cluster.startAll();
         cluster.node(0).map("app").put("a", "1").join();
@@ -101,6 +102,7 @@ final class RestartTest {
 
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldServeFromItsDiskWhereASeedHasBecomeUnknown() {
         cluster.startAll();
         cluster.node(0).map("app").put("a", "1").join();
@@ -134,6 +136,7 @@ final class RestartTest {
 
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldBeFoundAgainAtAnotherPort() {
         cluster.startAll();
         cluster.node(0).map("app").put("a", "1").join();
@@ -156,6 +159,7 @@ final class RestartTest {
 
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldReadOnWithoutAQuorumAndWriteAgainWithIt() {
         cluster.steady().startAll(); // the leader must stay in office for longer than the others take to close
         int leader = cluster.leader();
@@ -192,6 +196,7 @@ final class RestartTest {
     /** A node is for a moment taken for its own twin when it comes back elsewhere; and a real twin stays outside. */
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldKeepASecondNodeOfOneNameOut() {
         cluster.startAll();
         Confab first = cluster.join("guest");

@@ -2,6 +2,7 @@ package dev.confab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.history.HistoryRange;
 import dev.confab.history.PastCommit;
 import dev.confab.model.Outcome;
@@ -12,8 +13,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows by random writes, rollbacks and rollbacks of rollbacks that all equals a list of maps, one for each revision. */
 final class RollbackRandomTest {
@@ -29,8 +28,7 @@ final class RollbackRandomTest {
 
     private Random random = new Random(0);
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @SeededTest(2)
     void shouldEqualAListOfMaps(long seed) {
         random = new Random(seed);
         try (Confab confab = Confab.startInMemory()) {

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Undoing, at the door of a node without port and disk. */
@@ -284,6 +285,7 @@ final class RollbackTest {
 
     /** More than a transaction may have: what counts are the limits of the namespace. */
     @Test
+    @Tag("slow")
     void shouldRestoreMoreThanATransactionTakes() {
         // given
         Map<String, String> many = new HashMap<>();

@@ -23,8 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Undoing in a cluster of three. Each test has its own namespace. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class RollbackThreeNodesTest {
 
     /** For a machine that does much else. */

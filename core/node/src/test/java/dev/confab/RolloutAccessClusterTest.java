@@ -20,8 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three voters and two followers with TLS. Both followers read the key, but only the certificate of "orders" has READ. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class RolloutAccessClusterTest {
 
     private static final String ADVICE = "grant READ on app to cert:billing.acme.example";

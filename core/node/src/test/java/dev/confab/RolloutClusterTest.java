@@ -28,8 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Three voters in this JVM, and canaries that join them. */
-@Tag("cluster")
-@Tag("slow")
 final class RolloutClusterTest {
 
     private static final Duration PATIENCE = TestCluster.PATIENCE;
@@ -63,6 +61,7 @@ final class RolloutClusterTest {
 
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldTakeBackAValueThatKillsItsProcess() throws Exception {
         cluster.node(0).map("app").put("pool", "10").join();
         cluster.awaitEqualHeads();
@@ -136,6 +135,7 @@ final class RolloutClusterTest {
 
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldGoOnUnderAnotherLeaderWithOneVoterAtMost() {
         int leader = cluster.leader();
         RolloutControl control = cluster.node(0)
@@ -157,6 +157,7 @@ final class RolloutClusterTest {
 
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldTellWhoAppliedWhoRejectsAndWhoIsBusy() {
 
         CompletableFuture<Void> released = new CompletableFuture<>();
@@ -184,6 +185,7 @@ final class RolloutClusterTest {
 
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldAbortBeforeANodeThatIsUnwellLeaves() {
         String id;
         Setting<Integer> pool;
@@ -203,6 +205,7 @@ final class RolloutClusterTest {
 
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldPreviewAndChooseAReaderBeforeAListenerOnTheWholeNamespace() {
         cluster.nodes().forEach(node -> node.map("app").listen(Watch.key("pool"), event -> {}));
         try (Confab other =

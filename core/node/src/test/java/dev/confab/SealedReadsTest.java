@@ -126,8 +126,7 @@ final class SealedReadsTest {
     }
 
     @Test
-    @Tag("cluster")
-    @Tag("slow")
+    @Tag("system")
     void shouldHaveAllPlaintextAtTheFirstReadAfterAnImportAJoinARestartAndFromABundle(@TempDir Path home) {
         Map<String, String> plain = new HashMap<>();
         Map<String, String> sealed = new HashMap<>();

@@ -31,8 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rollouts of sealed values among a leader and a follower without the key, and one reader with it. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class SealedRolloutTest {
 
     private static final TestSealKey KEY = TestSealKey.generate();

@@ -26,8 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sealed writes in processes of their own, and in bulk. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class SealedWritesSlowTest {
 
     private static final String APP = "acme/app";

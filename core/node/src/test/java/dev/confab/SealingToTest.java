@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,7 +84,6 @@ final class SealingToTest {
     }
 
     @Test
-    @Tag("cluster")
     void shouldEncryptAWriteThatDoesNotWaitForTheSealingBeforeIt() {
         try (TestCluster cluster = TestCluster.of(home, 1).startAll()) {
             cluster.join("other");
@@ -102,7 +100,6 @@ final class SealingToTest {
     }
 
     @Test
-    @Tag("cluster")
     void shouldBringSealsBackFromABackup() {
         Path backup = home.resolve("backup");
         try (TestCluster old = TestCluster.of(home.resolve("old"), 1).startAll()) {
@@ -117,7 +114,6 @@ final class SealingToTest {
     }
 
     @Test
-    @Tag("cluster")
     void shouldNeedAdminWithTlsThoughGrantsAreNotEnforced() {
         try (TestCluster cluster = TestCluster.of(home, 1).believingOnlyVoters().startAll()) {
             Confab tenant = cluster.join("tenant", "orders.acme.example");
@@ -134,7 +130,6 @@ final class SealingToTest {
     }
 
     @Test
-    @Tag("cluster")
     void shouldNameTheReadersThatLackTheNewKey() {
         TestSealKey next = TestSealKey.generate();
         try (TestCluster cluster = TestCluster.of(home, 1).startAll()) {
@@ -154,7 +149,6 @@ final class SealingToTest {
     }
 
     @Test
-    @Tag("cluster")
     void shouldAskForTheVotersCertificatesIfNobodyCouldBeAdmin() {
         try (TestCluster cluster = TestCluster.of(home, 1)
                 .tuned(options -> options.tls(TestAuthority.tls(TestAuthority.VOTER)))
@@ -165,7 +159,6 @@ final class SealingToTest {
     }
 
     @Test
-    @Tag("cluster")
     void shouldLetASourcePublishOnceThePrefixIsSealed() throws IOException {
         Path file = Files.writeString(home.resolve("orders.yaml"), "url: '" + KEY.seal(ORDERS, "url", "s3cret") + "'");
         try (TestCluster cluster = TestCluster.of(home, 1)

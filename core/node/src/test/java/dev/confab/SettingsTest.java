@@ -29,6 +29,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -239,6 +240,7 @@ final class SettingsTest {
 
     /** Proves that settings go on beside as many decoders that hang as there are threads for them, and that these are named. */
     @Test
+    @Tag("slow")
     void shouldGoOnBesideDecodersThatTakeAllThreads() {
         Decoder<String> hanging = text -> {
             try {
@@ -269,6 +271,7 @@ final class SettingsTest {
 
     /** Proves that a decoder that hangs holds up its own key only, and that key's writes no longer than their deadline. */
     @Test
+    @Tag("slow")
     void shouldEndWritesWithinTheirDeadlineThoughADecoderHangs() {
         Setting<String> hanging = orders.setting(
                 "hanging",

@@ -44,8 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes with TLS that believe only voters. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class SignedCommitsTest {
 
     private static final String SUBJECT = "gossip.broadcast";

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Temporary values and scheduled changes where leaders come and go and nobody writes. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class ThreeNodeSchedulesTest {
 
     private static final HistoryRange ALL = HistoryRange.last(100);

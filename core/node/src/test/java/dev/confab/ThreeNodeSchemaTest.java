@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Rules on three voters in one JVM. Each test has its own namespace. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class ThreeNodeSchemaTest {
 
     private static final int ROUNDS = 30;

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Typed settings on three voters in one JVM. */
-@Tag("cluster")
 final class ThreeNodeSettingsTest {
 
     private static final int CHANGES = 200;
@@ -34,6 +33,7 @@ final class ThreeNodeSettingsTest {
 
     /** Proves that each writer reads its own writes by all kinds of settings, and that all nodes end alike. */
     @Test
+    @Tag("slow")
     void shouldFollowTwoHundredChangesOnAllNodesAndReadTheirOwnWrites() {
         // given
         List<Setting<Range>> ranges = cluster.nodes().stream()

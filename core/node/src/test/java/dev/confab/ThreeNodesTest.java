@@ -9,14 +9,11 @@ import dev.confab.watch.Watch;
 import dev.confab.watch.WatchEvent;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Three voters in one JVM. */
-@Tag("cluster")
-@Tag("netty")
 final class ThreeNodesTest {
 
     @RegisterExtension

@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes of one name that were both let in, by nodes that did not know of the other. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class TwinTest {
 
     @TempDir

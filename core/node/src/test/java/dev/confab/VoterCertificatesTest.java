@@ -25,8 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Real nodes that were told which certificates may vote. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class VoterCertificatesTest {
 
     private static final String ORDERS = "spiffe://acme.example/orders";

@@ -22,8 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Voters that die, leave and come, on real nodes. */
-@Tag("cluster")
-@Tag("slow")
 final class VotersTest {
 
     private static final Duration LONG = Duration.ofSeconds(60);
@@ -95,6 +93,7 @@ final class VotersTest {
     /** Proves that labels count: another zone goes before the name, and one that may vanish comes last. */
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldGiveTheSeatToAnotherZoneAndNotToOneThatMayVanish() {
         patience = Duration.ofMinutes(5);
         cluster = TestCluster.of(home, 3)
@@ -123,6 +122,7 @@ final class VotersTest {
     /** Proves that a rolling deployment of nodes whose disks go with them keeps what was agreed on. */
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldKeepAllWhenEachVoterIsReplacedInTurnByANodeWithAnEmptyDisk() {
         start(Duration.ofMinutes(5));
         for (int i = 0; i < 3; i++) {
@@ -145,6 +145,7 @@ final class VotersTest {
 
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldPromoteDemoteAndTransferByHand() {
         patience = Duration.ofMinutes(5);
         cluster = TestCluster.of(home, 3)
@@ -182,6 +183,7 @@ final class VotersTest {
     /** Proves that nodes know from their disks whether they vote, and with whom: the last ones vote that are no seeds. */
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldVoteWithTheSameAfterAllWereStopped() {
         start(Duration.ofMinutes(5));
         Confab fourth = guest("fourth", true);
@@ -208,6 +210,7 @@ final class VotersTest {
     /** Proves that voters find each other again that are no seeds, and whose seeds are gone. */
     @Test
     @Execution(CONCURRENT)
+    @Tag("system")
     void shouldFindEachOtherAgainWhereNoSeedIsLeft() {
         start(Duration.ofSeconds(2)); // a seed that is closed may not find the time to give its seat away
         List<String> names = List.of("x", "y", "z");

@@ -13,8 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One short round per build: three JVMs, clients on all of them, SIGKILL. The long runs are {@link SoakTest}. */
-@Tag("cluster")
-@Tag("slow")
 @Tag("alone")
 final class FaultRoundTest {
 

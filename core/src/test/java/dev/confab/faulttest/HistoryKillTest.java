@@ -16,8 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A commit that is on any node's disk is never given up because of a snapshot, however often all nodes are killed. */
-@Tag("cluster")
-@Tag("slow")
 @Tag("alone")
 final class HistoryKillTest {
 

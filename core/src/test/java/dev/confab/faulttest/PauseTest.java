@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process stands still as in a long garbage collection: all its timers have run out when it goes on, and all answers are late. */
-@Tag("cluster")
-@Tag("slow")
 @Tag("alone")
 final class PauseTest {
 

@@ -2,6 +2,7 @@ package dev.confab.packaged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.Programs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,7 +65,7 @@ class PackagedJarIT {
     @Test
     void shouldStartInSilenceOnJdk25() throws Exception {
         Optional<Path> home = ChildJvm.jdk25();
-        Assumptions.assumeTrue(home.isPresent(), "no JDK 25 found; set JAVA25_HOME");
+        Programs.assumeInstalled(home.isPresent(), "JDK 25; set JAVA25_HOME");
         expectSilence(ChildJvm.of(home.get()));
     }
 

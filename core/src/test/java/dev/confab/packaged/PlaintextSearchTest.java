@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The plain value proves for each place that the search would find a secret there. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 class PlaintextSearchTest {
 
     private static final List<String> PLACES = List.of(

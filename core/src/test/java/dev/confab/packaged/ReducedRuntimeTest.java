@@ -24,10 +24,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a Java runtime that lacks a module or an algorithm, messages name it and files stay. */
+@Tag("slow")
 final class ReducedRuntimeTest {
 
     @Test

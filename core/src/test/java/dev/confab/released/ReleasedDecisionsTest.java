@@ -15,11 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Voters of two releases apply one log: whatever a release decided by its rules, this one decides alike, to the letter. */
+@Tag("slow")
 final class ReleasedDecisionsTest {
 
     @TempDir

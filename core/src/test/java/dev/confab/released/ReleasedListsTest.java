@@ -16,12 +16,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** This build reads the lists, the order of keys and the history with a hole that release 0.5.0 wrote. */
-@Tag("cluster")
 final class ReleasedListsTest {
 
     @TempDir

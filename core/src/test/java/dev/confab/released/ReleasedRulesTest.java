@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster of release 0.1.0 keeps its rules until somebody upgrades them. */
-@Tag("cluster")
 final class ReleasedRulesTest {
 
     @TempDir
@@ -59,7 +58,7 @@ final class ReleasedRulesTest {
     /** Whoever is asked, the leader asks all voters, and names those that do not answer. */
     @Test
     @SuppressWarnings("try") // one is closed in the middle
-    @Tag("slow")
+    @Tag("system")
     void shouldUpgradeTheRulesOnlyWhileAllVotersAreThere() throws IOException {
         ConfabOptions first = ReleasedData.builder(new ReleasedFiles("0.1.0").unpackData(home))
                 .electionTimeout(TestCluster.STEADY)

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The quotas, exact reads and rollouts that a pod of a released version left when it closed hold in this build. */
-@Tag("cluster")
 @ParameterizedClass
 @ValueSource(strings = {"0.4.0", "0.5.0"})
 final class ReleasedTenantsTest {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Lists and the order of keys beside a node of 0.4.0: while it votes, after its rollback, and as a follower under rules 6. */
-@Tag("cluster")
+@Tag("system")
 final class ListsAndOrderUpgradeTest {
 
     private static final String UNSORTED = "z=1\na=2\n";

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A follower with the jars of an earlier release runs on while its cluster closes and a new pod continues it. */
-@Tag("cluster")
+@Tag("system")
 final class OlderFollowersContinuationTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -20,8 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A follower with the jars of an earlier release, in a cluster that believes only voters and enforces grants. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class OlderFollowersTest {
 
     private static final String TENANT = "orders.acme.example";

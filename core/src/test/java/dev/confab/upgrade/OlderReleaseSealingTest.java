@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sealing in a cluster with a node that has the jars of release 0.2.0. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class OlderReleaseSealingTest {
 
     private static final String ACME = "prod/acme";

@@ -15,8 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nodes with the released jars and nodes of this build are one cluster, and replace each other while it works. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class RollingUpgradeTest {
 
     /** How often the cluster is upgraded and rolled back. */

@@ -17,7 +17,6 @@ final class PeersTest {
 
     /** The peers run as single voters: on a busy machine, a join of JGroups times out. */
     @Test
-    @Tag("cluster")
     @Tag("slow")
     void shouldMeasureEachEmbeddedProductAndLeaveNoProcess() throws Exception {
         assumeTrue(Files.isDirectory(Peers.lib(Contender.BUILD)), "the peers are built only with -Ppeers");

@@ -34,8 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Tokens and grants, against one voter that enforces. Members of the group {@code ops} administer everything. */
-@Tag("cluster")
-@Tag("slow")
 final class AccessCommandsTest {
 
     private static final String CLI = "cli.acme.example";
@@ -76,6 +74,7 @@ final class AccessCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldCarryTheTokenInEveryCommandThatWrites() throws IOException {
         // given a certificate that may do everything, and a token that may do nothing
         Map<String, String> nobody = with(certificate(VOTER), "CONFAB_TOKEN", issuer.token("nobody"));
@@ -143,6 +142,7 @@ final class AccessCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldShowGrantsModesAndProvenAuthorsInTheHistory() {
         access.observe().join();
         access.enforce().join();
@@ -160,6 +160,7 @@ final class AccessCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldNameTheTokensUserAsAuthorInEveryMode() {
         run(admin(), "put authors a 1");
         run(admin(), "put authors a 2 --as deploy");
@@ -171,6 +172,7 @@ final class AccessCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldRefuseABadTokenAndNotNeedOneToRead() {
         String expired = issuer.token("alice", List.of("ops"), Duration.ofHours(-1));
 
@@ -184,6 +186,7 @@ final class AccessCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldCheckTheGrantsOfADryRun() throws IOException {
         Files.writeString(home.resolve("dry.properties"), "a=2");
         String line = "import dry ~/dry.properties --dry-run --json";
@@ -217,6 +220,7 @@ final class AccessCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldChangeNothingIfItIsUnclearWhatIsMeant() {
         long revision = voter.head().revision();
 
@@ -234,6 +238,7 @@ final class AccessCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldSayWhatARevocationLeaves() {
         access.grant("user:carol", "left", Right.READ).join();
         access.grant("user:carol", "left/a", Right.WRITE).join();
@@ -250,6 +255,7 @@ final class AccessCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldShowWhatStillLacksAGrantAndAskBeforeEnforcing() {
         assertThat(run(admin(), "access observe").err()).contains("were enforced until now");
         run(user("dave"), "put seen/a k 1");
@@ -268,6 +274,7 @@ final class AccessCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldSayWhoTheLeaderTakesTheCallerFor() {
         assertThat(run(admin(), "access whoami --json").out())
                 .startsWith("{\"principal\":\"user:alice\",\"groups\":[\"group:ops\"],\"voter\":false,\"grants\":[{");
@@ -276,6 +283,7 @@ final class AccessCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldShowTheModeAndWhoIsUnprotectedInTheStatus() {
         try (Confab careless = cluster.launch(
                 "careless",
@@ -294,6 +302,7 @@ final class AccessCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldRestoreAndRecoverOnlyWithAVotersCertificate() {
         run(certificate(CLI), "backup ~/backup");
         String node = " --node new --data-directory ~/new";

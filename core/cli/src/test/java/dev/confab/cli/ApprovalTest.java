@@ -24,7 +24,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A command that asks writes exactly the difference that it showed, or nothing. */
-@Tag("cluster")
 @ClassTemplate
 final class ApprovalTest {
 
@@ -122,7 +121,7 @@ final class ApprovalTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("system")
     void shouldMergeIntoANamespaceThatChangesAllTheTime() throws IOException {
         // given
         ConfigMap map = filled("approval/busy");

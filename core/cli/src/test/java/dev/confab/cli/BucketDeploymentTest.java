@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pods are processes of {@code confab node}, with their backups in MinIO. */
-@Tag("cluster")
+@Tag("system")
 final class BucketDeploymentTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);

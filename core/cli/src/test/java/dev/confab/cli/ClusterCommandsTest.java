@@ -16,8 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What concerns the nodes, and what a command says if they do not answer. */
-@Tag("cluster")
-@Tag("slow")
 final class ClusterCommandsTest {
 
     @RegisterExtension
@@ -58,6 +56,7 @@ final class ClusterCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldLetAnotherVoterLead() {
         // given
         String leader = Awaitility.await()
@@ -77,6 +76,7 @@ final class ClusterCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldSayThatNoClusterAnswers() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             // given
@@ -95,6 +95,7 @@ final class ClusterCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldSayThatNobodyLeads() throws Exception {
         try (ShopCluster.Nodes nodes = ShopCluster.Nodes.start(3)) {
             // given

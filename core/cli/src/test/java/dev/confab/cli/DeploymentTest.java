@@ -60,8 +60,7 @@ final class DeploymentTest {
     }
 
     @Test
-    @Tag("cluster")
-    @Tag("slow")
+    @Tag("system")
     void shouldKeepTheConfigurationThroughTheLifeOfADeployment() throws IOException {
         adoptConfab();
         startWriting();

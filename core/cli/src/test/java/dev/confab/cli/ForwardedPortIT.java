@@ -3,12 +3,12 @@ package dev.confab.cli;
 import static dev.confab.testing.TestAuthority.VOTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.confab.Confab;
 import dev.confab.access.Right;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.fixtures.FreePorts;
+import dev.confab.fixtures.Programs;
 import dev.confab.history.HistoryRange;
 import dev.confab.history.PastCommit;
 import dev.confab.http.HttpApi;
@@ -45,7 +45,7 @@ final class ForwardedPortIT {
 
     @Test
     void shouldReadWaitPlanApplyRollBackAndBeDenied() throws Exception {
-        assumeTrue(new ProcessBuilder("sh", "-c", "command -v curl").start().waitFor() == 0, "curl is not installed");
+        Programs.assumeRuns("curl", "--version");
         TestIssuer issuer = new TestIssuer(home);
         Iterator<Integer> apiPorts = FreePorts.ports(3).iterator();
         List<Integer> used = new ArrayList<>();

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reading and writing single keys. */
-@Tag("cluster")
 @ClassTemplate
 final class KeyCommandsTest {
 
@@ -115,7 +114,7 @@ final class KeyCommandsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("system")
     void shouldStoreWhatWasTypedOrRefuseIt() {
         String[] parts = {
             "-", "-", "--", "@", "h", "help", "y", "json", "as", "=", "1", "\"", " ", "${user.dir}", "\u00fc"

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The first release of a Deployment has an image that cannot be pulled. Only then do broken pods stay: beside ready pods of an earlier
  * release, the controller removes them by itself. {@link DeploymentTest} has the rest of a Deployment's life.
  */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class MisspeltImageTest {
 
     private static final int WHOLE_HISTORY = 1_000_000;

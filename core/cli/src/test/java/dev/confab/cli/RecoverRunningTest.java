@@ -41,7 +41,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code recover} without a data directory. It promises: exit code 0 means that the running nodes write again without the command and have
  * all that any of them had; a refusal changes nothing.
  */
-@Tag("cluster")
 final class RecoverRunningTest {
 
     @TempDir
@@ -92,7 +91,7 @@ final class RecoverRunningTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("system")
     void shouldGiveTheVoteBackToTheOnlyPod() {
         // given
         found().map("app").put("key", "value").join();

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands restore and recover. */
-@Tag("cluster")
 final class RecoveryCommandsTest {
 
     @Test
@@ -42,7 +41,7 @@ final class RecoveryCommandsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("system")
     void shouldRecoverAStoppedNodeOnlyIfForced() throws IOException {
         try (ShopCluster.Nodes nodes = ShopCluster.Nodes.start(3)) {
             // given

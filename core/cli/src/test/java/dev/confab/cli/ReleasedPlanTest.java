@@ -17,14 +17,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A plan that was saved before an upgrade can be applied after it. */
-@Tag("cluster")
 final class ReleasedPlanTest {
 
     private static final Path FILES = Path.of("../src/test/resources/released");
@@ -33,7 +30,7 @@ final class ReleasedPlanTest {
     private Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.3.0", "0.4.0"})
+    @ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0"})
     void shouldApplyThePlanOfAReleasedVersion(String release) throws IOException {
         // given
         unpack(release + "/access.zip");
@@ -52,10 +49,11 @@ final class ReleasedPlanTest {
     }
 
     /** Both follow from the notes on rollouts that the release stored. */
-    @Test
-    void shouldRefuseAnAbortedValueAndAbortARevertedRollout() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"0.4.0", "0.5.0"})
+    void shouldRefuseAnAbortedValueAndAbortARevertedRollout(String release) throws IOException {
         // given
-        unpack("0.4.0/tenants.zip");
+        unpack(release + "/tenants.zip");
         try (Confab voter = ReleasedAccess.start(ReleasedTenants.voter(home.resolve("data")))) {
 
             // when

@@ -11,8 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** With {@code --wait} the writer learns what the nodes of a rollout's step made of the candidates. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 @ClassTemplate
 final class RolloutWaitTest {
 

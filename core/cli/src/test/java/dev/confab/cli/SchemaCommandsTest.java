@@ -8,11 +8,9 @@ import dev.confab.model.Outcome;
 import dev.confab.schema.Rule;
 import java.util.List;
 import org.junit.jupiter.api.ClassTemplate;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Tag("cluster")
 @ClassTemplate
 final class SchemaCommandsTest {
 

@@ -26,8 +26,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Under a sealed prefix, only {@code get} of one key prints a value, and only with the private key. */
-@Tag("cluster")
-@Tag("slow")
 @ClassTemplate
 final class SealingCommandsTest {
 
@@ -49,6 +47,7 @@ final class SealingCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldWarnOfSpringsSyntaxWhoeverSealsTheValue() {
         sealed("sealed-syntax");
 
@@ -58,6 +57,7 @@ final class SealingCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldGiveAScriptTheValueOrNothing() {
         ConfigMap map = sealed("sealed-get");
         assertThat(shop.type("s3cret\ns3cret\n", "put", "sealed-get", "url").out())
@@ -85,6 +85,7 @@ final class SealingCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldPrintNeitherPlaintextNorCiphertextAmongOtherValues() throws IOException {
         long first = shop.map("sealed-all").put("url", "s3cret-0").join().revision();
         ConfigMap map = sealed("sealed-all");
@@ -128,6 +129,7 @@ final class SealingCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldHideWhatItWatches() {
         ConfigMap map = sealed("sealed-watch");
         CompletableFuture<String> watch = CompletableFuture.supplyAsync(
@@ -142,6 +144,7 @@ final class SealingCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldImportAfterAQuestionAndTakeItsOwnExportAsNoChange() throws IOException {
         sealed("sealed-file");
         Files.writeString(home.resolve("a.yml"), "a: s3cret\nb: s3cret\n");
@@ -202,6 +205,7 @@ final class SealingCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldWriteSealedOrNothingAndWarnOfSealedTextElsewhere() throws IOException {
         sealed("sealed-only");
         String text = key.publicKey().seal("sealed-only", "a", "s3cret");
@@ -226,6 +230,7 @@ final class SealingCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldNameTheKeyOfAnotherPrefix() {
         sealed("sealed-ours").put("db.password", "s3cret").join();
         shop.node().sealing("sealed-theirs").to(next.publicKey()).join();
@@ -239,6 +244,7 @@ final class SealingCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldSayWhatToTypeIfARuleCannotBeChecked() throws IOException {
         sealed("sealed-rule").put("db.password", "s3cret").join();
         Files.writeString(home.resolve("a.schema"), "db.password: type=integer");
@@ -251,6 +257,7 @@ final class SealingCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldReportInADryRunThatTheSchemaRefusesWhatWouldBeSealed() throws IOException {
         sealed("sealed-dry");
         shop.node().schema("sealed-dry").set(Rule.parse("pin", "type=integer")).join();
@@ -263,6 +270,7 @@ final class SealingCommandsTest {
     }
 
     @Test
+    @Tag("system")
     void shouldExitWithOneIfAReaderCannotDecryptTheValueItWaitsFor() {
         sealed("sealed-wait").put("url", "s3cret").join();
         shop.withFollower(ConfabOptions.builder().node("reader").unseal("sealed-wait", key.key()), reader -> {

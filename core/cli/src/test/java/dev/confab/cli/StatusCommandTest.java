@@ -14,8 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster that gets worse step by step, seen through one seed. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class StatusCommandTest {
 
     @ParameterizedTest

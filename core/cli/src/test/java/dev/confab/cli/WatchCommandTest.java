@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class WatchCommandTest {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();

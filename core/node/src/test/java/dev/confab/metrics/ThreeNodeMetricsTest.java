@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What the metrics of a survivor say when other nodes go. */
-@Tag("cluster")
+@Tag("slow")
 final class ThreeNodeMetricsTest {
 
     @RegisterExtension

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplicationAotProcessor;
 import org.springframework.context.aot.AbstractAotProcessor.Settings;
 
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class AheadOfTimeTest {
 
     private static final String NAMESPACE = "--confab.namespace=test/shop";

@@ -38,7 +38,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 
 /** An application beside a leader that is none. */
-@Tag("cluster")
 final class BeanRolloutTest {
 
     private static final String NAMESPACE = "mail";
@@ -113,7 +112,7 @@ final class BeanRolloutTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("system")
     void shouldAbortARolloutThatABeanHangsOnAndNoLaterOne() {
         try (ConfigurableApplicationContext application = start()) {
             Confab node = application.getBean(Confab.class);

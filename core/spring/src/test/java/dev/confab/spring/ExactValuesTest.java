@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -136,6 +137,7 @@ public final class ExactValuesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGiveEveryReaderAnyTextLiveAndAtAStart() {
         Random random = new Random(SEED);
         for (int start = 0; start < 10; start++) {

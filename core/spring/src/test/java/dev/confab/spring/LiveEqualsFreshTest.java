@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
+import dev.confab.fixtures.SeededTest;
 import dev.confab.model.ImportMode;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.settings.Rejection;
@@ -19,9 +20,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.BeansException;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -40,13 +38,7 @@ final class LiveEqualsFreshTest {
 
     private final Map<String, String> lastGood = new HashMap<>();
 
-    static LongStream seeds() {
-        Long one = Long.getLong("simulation.seed");
-        return one != null ? LongStream.of(one) : LongStream.range(0, Long.getLong("simulation.seeds", 3));
-    }
-
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
+    @SeededTest(3)
     void shouldHaveWhatAFreshStartGivesOrSayWhyNot(long seed) {
         Random random = new Random(seed);
         ZooKeys keys = new ZooKeys(random);

@@ -24,8 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.annotation.Bean;
 
 /** However a program with founders ends, its node is closed first. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class PodStartTest {
 
     @TempDir

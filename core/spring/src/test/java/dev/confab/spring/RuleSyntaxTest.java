@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -97,6 +98,7 @@ final class RuleSyntaxTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReadEachRandomTextThatARuleAdmits() {
         Map<ValueKind, List<Class<?>>> types = Map.of(
                 ValueKind.DURATION, List.of(Duration.class),

@@ -49,8 +49,6 @@ import org.springframework.validation.Errors;
 import org.springframework.validation.Validator;
 
 /** An application gets the plaintext of a sealed value or does not start, and nothing that Spring says has a secret in it. */
-@Tag("cluster")
-@Tag("slow")
 final class SealedPropertiesTest {
 
     private static final String SECRET = "hunter2";
@@ -161,6 +159,7 @@ final class SealedPropertiesTest {
         "mail.cron",
         "referred"
     })
+    @Tag("system")
     void shouldNotStartIfItReadsAValueWithoutItsKey(String key) {
         put(foreign, key, SECRET);
 
@@ -189,6 +188,7 @@ final class SealedPropertiesTest {
                 "mail.passWord | a${hunter2} | Exception; details are withheld",
                 "mail.passWord | a#{hunter2} | threw Spel",
             })
+    @Tag("system")
     void shouldNotShowASecretOnWhichTheStartFails(String key, String value, String reason) {
         put(own, key, value);
 
@@ -228,6 +228,7 @@ final class SealedPropertiesTest {
     }
 
     @Test
+    @Tag("system")
     void shouldRunBesideValuesWithoutTheirKeyAndNeverGetCiphertext() {
         put(foreign, "unread", SECRET);
         put(foreign, "db.password", SECRET);
@@ -249,6 +250,7 @@ final class SealedPropertiesTest {
     }
 
     @Test
+    @Tag("system")
     void shouldLetAnExpressionWithASecretNameObjectsOfItsScope() {
         put(own, "token", SECRET);
         try (ConfigurableApplicationContext context = start(own)) {
@@ -265,6 +267,7 @@ final class SealedPropertiesTest {
     }
 
     @Test
+    @Tag("system")
     void shouldMaskSecretsInTheActuator() {
         put(own, "db.passWord", SECRET);
         put(own, "db.hosts", "a," + SECRET);
@@ -290,6 +293,7 @@ final class SealedPropertiesTest {
     }
 
     @Test
+    @Tag("system")
     void shouldMaskNothingInAnApplicationWithoutASealedLayer() {
         try (ConfigurableApplicationContext context = start("plain")) {
             assertThat(sanitizer(context).sanitize(new SanitizableData(null, "pool.name", "main"), true))

@@ -6,6 +6,7 @@ import dev.confab.faulttest.history.History;
 import dev.confab.faulttest.history.Notification;
 import dev.confab.faulttest.history.SubscriptionRecord;
 import dev.confab.faulttest.history.WriteResult;
+import dev.confab.fixtures.SeededTest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,22 +15,18 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The machine proves itself: it accepts what is right, and rejects each way of being wrong by the checker in charge. */
-@Tag("deterministic")
 final class CheckersTest {
 
     private static final int PLACES = 8;
     private static final Map<Long, History> GOOD = new ConcurrentHashMap<>();
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
+    @SeededTest(20)
     void shouldAcceptWhatTheStateMachineDecided(long seed) {
         // given
         History good = good(seed);
@@ -46,8 +43,7 @@ final class CheckersTest {
     }
 
     /** Commits that come while a listener is being registered may be told or not, and go forward in any case. */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeededTest(3)
     void shouldAcceptCommitsThatCameWhileAListenerWasBeingRegistered(long seed) {
         History good = good(seed);
         History raced = good.withSubscriptions(good.subscriptions().stream()

@@ -10,12 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A fault that does not reach the JVM proves nothing: each call of the JDK is met. */
+@Tag("slow")
 final class PreloadTest {
 
     private static final List<String> WRITES = List.of("write", "write-at", "gather", "stream", "truncate");

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What looks for leaks sees those that are there, and no others. */
+@Tag("slow")
 final class LeakCheckerTest {
 
     private static final NodeRun LIFE = new NodeRun("node-0", 1);
@@ -53,7 +54,6 @@ final class LeakCheckerTest {
 
     /** Proves that a real child that leaks one a round, on purpose, is seen to. */
     @Test
-    @Tag("cluster")
     void shouldSeeALeakOfOneARound() {
         try (ProcessCluster cluster = ProcessCluster.start(home, 1, Environment.plain())) {
             NodeProcess process = cluster.process(0);

@@ -2,26 +2,27 @@ package dev.confab.examples.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.confab.fixtures.Programs;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code kubectl kustomize} makes of the components. It contacts no cluster. */
+@Tag("slow")
 final class ComponentsTest {
 
     private static final Path EXAMPLES = Path.of("kubernetes");
@@ -148,23 +149,17 @@ final class ComponentsTest {
     private Manifest build(Path directory) throws Exception {
         Path output = home.resolve("output");
         Path errors = home.resolve("errors");
-        Process kubectl = startOrSkip(new ProcessBuilder("kubectl", "kustomize", directory.toString())
+        Programs.assumeRuns("kubectl", "version", "--client");
+        Process kubectl = new ProcessBuilder("kubectl", "kustomize", directory.toString())
                 .redirectOutput(output.toFile())
-                .redirectError(errors.toFile()));
+                .redirectError(errors.toFile())
+                .start();
         try {
             assertThat(kubectl.waitFor(2, TimeUnit.MINUTES)).isTrue();
             assertThat(kubectl.exitValue()).as(Files.readString(errors)).isZero();
             return Manifest.parse(Files.readString(output));
         } finally {
             kubectl.destroyForcibly();
-        }
-    }
-
-    private static Process startOrSkip(ProcessBuilder kubectl) {
-        try {
-            return kubectl.start();
-        } catch (IOException e) {
-            return abort("it needs kubectl on the PATH: " + e);
         }
     }
 }

@@ -31,8 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Three nodes in three processes, which are killed as the operating system kills: SIGKILL, no goodbye. The tests share the cluster, and
  * each starts again what it has killed.
  */
-@Tag("cluster")
-@Tag("slow")
 @Tag("alone")
 @TestMethodOrder(OrderAnnotation.class)
 final class ThreeJvmsTest {

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The example as a newcomer runs it: a JVM without flags. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class ConsoleDemoTest {
 
     @Test

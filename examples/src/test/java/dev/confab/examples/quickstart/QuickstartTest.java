@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The quickstart as a newcomer runs it: a JVM without flags. */
-@Tag("cluster")
+@Tag("slow")
 final class QuickstartTest {
 
     /** Under 15 s on an idle machine; a busy one gets the double. */

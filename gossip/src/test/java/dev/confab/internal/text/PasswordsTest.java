@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -112,6 +113,7 @@ class PasswordsTest {
 
     @Test
     @Timeout(20)
+    @Tag("slow")
     void shouldTakeLinearTime() {
         for (String part : List.of(
                 "a",

@@ -31,8 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What needs nodes of its own. */
-@Tag("cluster")
-@Tag("netty")
 final class ApiServerTest {
     private final int port = FreePorts.port();
     private final ApiClient client = new ApiClient(port, ADMIN);
@@ -78,7 +76,7 @@ final class ApiServerTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("system")
     void shouldTellAnUnknownOutcomeFromNoQuorum() throws IOException {
         try (TestCluster cluster = TestCluster.of(home, 3)
                 .steady() // it must lead until the write comes
@@ -100,7 +98,7 @@ final class ApiServerTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("system")
     void shouldSpeakOnlyTlsAndTakeUpRenewedFiles() throws Exception {
         HttpApi api = ServedCluster.api(home, port).tls(home.resolve("certificate"), home.resolve("key"));
         install("first.example");

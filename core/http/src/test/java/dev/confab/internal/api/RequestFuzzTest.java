@@ -64,7 +64,7 @@ final class RequestFuzzTest extends SharedCluster {
             "secret/x");
 
     @Test
-    @Tag("slow")
+    @Tag("system")
     void shouldEndEveryDamagedRequestWithoutAnInternalError() throws IOException {
         Random random = new Random(SEED);
         for (int round = 0; round < ROUNDS; round++) {

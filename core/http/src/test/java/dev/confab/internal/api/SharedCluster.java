@@ -7,11 +7,9 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gives the tests of a class one {@link ServedCluster}, and a seed. */
-@Tag("cluster")
 abstract class SharedCluster {
     static final long SEED = Long.getLong("confab.api.seed", 32);
 

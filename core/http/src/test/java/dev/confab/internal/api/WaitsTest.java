@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The server of these tests has room for one wait, so the refusal of a second shows that the first has begun. */
-@Tag("netty")
 final class WaitsTest extends SharedCluster {
     private Path tokenFile;
     private FileTokens tokens;
@@ -138,7 +137,7 @@ final class WaitsTest extends SharedCluster {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("system")
     void shouldWriteWhileReadsTakeAllTheirThreads() {
         CompletableFuture<?>[] reads = Stream.generate(() -> client.start("GET adoption?revision=999999&wait=10s"))
                 .limit(Operations.BLOCKING_MAX + Operations.QUEUED_MAX + 1)
@@ -169,7 +168,7 @@ final class WaitsTest extends SharedCluster {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("system")
     void shouldEndAWaitWhenItsJwtExpires() {
         ApiClient ann = user(Duration.ofSeconds(2 - 30)); // clocks may differ by 30 s
 

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The server with clients that are slow, stalled or confused. */
-@Tag("netty")
 final class HttpListenerTest {
 
     private static final int LARGE_BYTES = 6 << 20;
@@ -124,8 +123,7 @@ final class HttpListenerTest {
     }
 
     @Test
-    @Tag("cluster")
-    @Tag("slow")
+    @Tag("system")
     void shouldDropTheOldestAnswerThatNobodyReads() throws IOException {
         start(NEVER);
         for (int i = 0; i <= HttpLimits.SENDING_BYTES_MAX / LARGE_BYTES + 1; i++) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.confab.Confab;
 import dev.confab.ConfigMap;
 import dev.confab.fixtures.FreePorts;
+import dev.confab.fixtures.Programs;
 import dev.confab.model.ImportMode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,8 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The status page in a real browser, of one of three voters. With {@code -Dconfab.screenshot=true} it writes the picture in the manual.
  */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class BrowserTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -42,8 +41,8 @@ final class BrowserTest {
     @BeforeEach
     void start() throws Exception {
         Optional<Path> chromium = Browser.find();
-        Assumptions.assumeTrue(
-                chromium.isPresent(), "no Chromium found; put it on the path or name it with -Dconfab.chromium");
+        Programs.assumeInstalled(
+                chromium.isPresent(), "Chromium; put it on the path or name it with -Dconfab.chromium");
         String page = "127.0.0.1:" + ports.get(3);
         orders3 = ShopNode.startFrom(home, 2, seeds);
         orders1 = Confab.start(ShopNode.options(home, 0, seeds).statusPage(page).build());

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What probes are told of a voter whose fellows were killed: a restart would bring nobody back, and values are served. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class LostQuorumTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page of a follower that runs through a recovery. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class RecoveredPageTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

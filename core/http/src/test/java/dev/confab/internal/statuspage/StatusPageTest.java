@@ -37,7 +37,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The page of a running node, as clients see it. */
-@Tag("netty")
 final class StatusPageTest {
 
     private static final String BROWSER = "Accept: text/html,application/xhtml+xml";
@@ -195,8 +194,7 @@ final class StatusPageTest {
     }
 
     @Test
-    @Tag("cluster")
-    @Tag("slow")
+    @Tag("system")
     void shouldNameOtherNodesThatDoNotTakeAValue() {
         ConfabOptions options = ConfabOptions.builder()
                 .node("guest")
@@ -298,6 +296,7 @@ final class StatusPageTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldStaySmallWithManyKeysAndLeadToTheRest() throws IOException {
         int port = FreePorts.port();
         try (Confab large = Confab.start(options(port).build()).awaitReady(TestCluster.PATIENCE)) {

@@ -9,10 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node without a page needs no HTTP codec, which a folder of jars for an earlier release does not have. */
+@Tag("slow")
 final class WithoutPageTest {
 
     @ParameterizedTest

@@ -46,8 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** A member without a voter's certificate plays a voter among real nodes. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class ForgedVoterTest {
 
     private static final byte[] INVENTED_VOTERS = WireWriter.create()

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Proves that the node loop never waits for the disk: while it does, writes miss their deadlines. */
-@Tag("cluster")
 class LoopTest {
 
     private static final List<String> DISK = List.of("jdk.FileRead", "jdk.FileWrite", "jdk.FileForce");
@@ -28,7 +27,7 @@ class LoopTest {
     Path home;
 
     @Test
-    @Tag("slow")
+    @Tag("system")
     void shouldNotTouchTheDiskWhileAGroupIsFoundedAndANodeBecomesAVoter() throws IOException {
         try (Recording recording = new Recording()) {
             DISK.forEach(event ->

@@ -33,8 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a TLS transport with the rules of {@link SubjectRules} takes from a member, and sends to one. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class ProtectedTransportTest {
 
     private static final String OPEN = "node.health";

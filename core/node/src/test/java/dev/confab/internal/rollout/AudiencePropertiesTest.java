@@ -2,6 +2,7 @@ package dev.confab.internal.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.Seeds;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.state.Command;
@@ -21,6 +22,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who gets it: the audience only grows, spares the quorum, is spread evenly, and is the same everywhere. */
@@ -32,8 +34,9 @@ final class AudiencePropertiesTest {
     };
 
     @Test
+    @Tag("seeded")
     void shouldOnlyGrowAndSpareTheQuorumWhileNodesAndVotesMove() {
-        for (int seed = 1; seed <= 300; seed++) {
+        for (long seed : Seeds.upTo(300).toArray()) {
             Random random = new Random(seed);
             SimulatedRollout fleet =
                     new SimulatedRollout(3 + random.nextInt(5), 1 + random.nextInt(4), Audience.nodes(), STEPS);

@@ -3,6 +3,7 @@ package dev.confab.internal.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.access.AccessMode;
+import dev.confab.fixtures.Seeds;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.rollout.SimulatedPod.Effect;
 import dev.confab.internal.state.Rules;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Silence is not evidence: rollouts in fleets of several applications that are deployed and scaled meanwhile. Only "orders" reads the
  * keys. In some fleets its pods are the voters.
  */
-@Tag("deterministic")
+@Tag("seeded")
 final class FleetSimulationTest {
 
     private static final List<List<Step>> PLANS = List.of(
@@ -65,6 +66,7 @@ final class FleetSimulationTest {
 
     /** One pod that starts and is gone again may have been scaled down, so it takes two. */
     @Test
+    @Tag("slow")
     void shouldAbortInTheStepInWhichTwoStartsFail() {
         List<Scenario> failing = seeds().mapToObj(FleetSimulationTest::runWithFailingStarts)
                 .filter(scenario -> scenario.stepOfSecondFailedStart > 0)
@@ -80,7 +82,7 @@ final class FleetSimulationTest {
     /** While grants are enforced, members without READ change nothing: the rollout runs as without them, second by second. */
     @Test
     void shouldRunTheSameWithMembersThatLackRead() {
-        seeds().limit(Integer.getInteger("simulation.seeds", 24)).forEach(seed -> {
+        Seeds.upTo(24).mapToInt(Math::toIntExact).forEach(seed -> {
             Effect effect = List.of(Effect.values()).get(seed % Effect.values().length);
             Scenario alone = new Scenario(seed, effect, Rules.GRANTS).enforce().run();
             Scenario disturbed = new Scenario(seed, effect, Rules.GRANTS)
@@ -102,8 +104,7 @@ final class FleetSimulationTest {
     }
 
     private static IntStream seeds() {
-        Integer one = Integer.getInteger("simulation.seed");
-        return one != null ? IntStream.of(one) : IntStream.rangeClosed(1, Integer.getInteger("simulation.seeds", 100));
+        return Seeds.upTo(100).mapToInt(Math::toIntExact);
     }
 
     private static final class Scenario {

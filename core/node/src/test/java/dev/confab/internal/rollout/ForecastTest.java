@@ -2,6 +2,7 @@ package dev.confab.internal.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.Seeds;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.RolloutPhase;
@@ -9,6 +10,7 @@ import dev.confab.rollout.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A preview says what will happen. */
@@ -17,9 +19,10 @@ final class ForecastTest {
     private static final Step[] STEPS = {Step.nodes(1), Step.percent(50), Step.percent(100)};
 
     @Test
+    @Tag("seeded")
     void shouldEndAsTheRolloutDoes() {
         List<KeyUse> uses = List.of(KeyUse.NONE, KeyUse.NONE, SimulatedRollout.LISTENS, SimulatedRollout.reads(0b01));
-        for (int seed = 1; seed <= 100; seed++) {
+        for (long seed : Seeds.upTo(100).toArray()) {
             Random random = new Random(seed * 0x9e3779b97f4a7c15L);
             Audience audience =
                     random.nextBoolean() ? Audience.nodes() : Audience.nodes().label("stage", "canary");

@@ -2,6 +2,7 @@ package dev.confab.internal.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
@@ -35,13 +36,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random writes and rollouts against plain maps: the state, what a node reads, its settings, and what its listeners add up to. */
-@Tag("deterministic")
 final class RolloutModelTest {
 
     private static final List<String> NAMESPACES = List.of("high", "low");
@@ -105,13 +101,8 @@ final class RolloutModelTest {
         }
     }
 
-    static IntStream seeds() {
-        return IntStream.rangeClosed(1, Integer.getInteger("simulation.seeds", 40));
-    }
-
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
-    void shouldAgreeWithPlainMaps(int seed) {
+    @SeededTest(40)
+    void shouldAgreeWithPlainMaps(long seed) {
         random = new Random(seed);
         for (List<String> layers : List.of(List.of("high"), List.of("low"), NAMESPACES)) {
             mirrors.add(new Mirror(layers, Watch.namespace()));

@@ -2,6 +2,7 @@ package dev.confab.internal.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.state.rollout.RolloutAction;
@@ -86,8 +87,7 @@ final class RolloutWithoutKeyTest {
         assertThat(fleet.summary()).startsWith("aborted").contains("orders-0: it died");
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @SeededTest(6)
     void shouldEndAlikeWhateverNodesWithoutTheKeySayOrDo(long seed) {
         Random random = new Random(seed);
         fleet = create(seed % 2 == 0 ? Audience.requests() : Audience.nodes(), Step.percent(50));

@@ -54,8 +54,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys from a provider on loopback that has a private certificate authority. */
-@Tag("cluster")
-@Tag("slow")
 @Tag("alone")
 final class KeyFetchTest {
 

@@ -302,8 +302,7 @@ final class TokenVerifierTest {
     }
 
     @Test
-    @Tag("cluster")
-    @Tag("slow")
+    @Tag("system")
     void shouldRefuseEveryDamagedTokenWithAReason() {
         String genuine = sign(RSA, claims("groups", List.of("ops")));
         verification.caller(genuine);

@@ -2,6 +2,7 @@ package dev.confab.internal.voters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.Seeds;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.raft.FakeLedger;
 import dev.confab.internal.raft.VoterChange;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.Test;
  * However nodes start and close, a majority of the voters always runs, every closing node is let go, and the cluster ends only if no node
  * stays, with exactly one voter. A node stops as soon as it is no member.
  */
-@Tag("deterministic")
 final class ClosingPolicySimulationTest {
 
     private static final int SEEDS = 500;
@@ -35,14 +35,9 @@ final class ClosingPolicySimulationTest {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     @Test
+    @Tag("seeded")
     void shouldKeepAMajorityRunningWhileNodesCloseAtRandom() {
-        for (int seed = 0; seed < SEEDS; seed++) {
-            try {
-                new Cluster(new Random(seed)).run();
-            } catch (AssertionError e) {
-                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
-            }
-        }
+        Seeds.each(SEEDS, seed -> new Cluster(new Random(seed)).run());
     }
 
     private static final class Cluster {

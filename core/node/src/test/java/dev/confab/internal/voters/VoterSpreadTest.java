@@ -2,6 +2,7 @@ package dev.confab.internal.voters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.Seeds;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.raft.FakeLedger;
 import dev.confab.internal.raft.TimeoutScale;
@@ -26,14 +27,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The leader's reconciler in virtual time. Node {@code a21-x} runs in region a, in its zone 2, on host 1 of that zone. */
-@Tag("deterministic")
 final class VoterSpreadTest {
 
     private static final int PATIENCE = 10;
 
     @Test
+    @Tag("seeded")
     void shouldSurviveWhatAnyPlacementCouldAfterRandomOutages() {
-        for (int seed = 0; seed < 150; seed++) {
+        for (long seed : Seeds.upTo(150).toArray()) {
             Random random = new Random(seed);
             int voters = random.nextBoolean() ? 3 : 5;
             int[] sizes = random.ints(3, 1, 5).toArray();

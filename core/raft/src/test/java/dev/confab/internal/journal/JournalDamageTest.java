@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Proves over small logs: whatever single thing is damaged, either nothing that was promised is missing, or the log says that
  * its promise is not kept; and what it gives back is what was written.
  */
-@Tag("deterministic")
 class JournalDamageTest {
 
     private static final JournalOptions SMALL = new JournalOptions(1024, 200, true);
@@ -86,6 +85,7 @@ class JournalDamageTest {
 
     @ParameterizedTest
     @MethodSource("smallLogs")
+    @Tag("slow")
     void shouldNotDenyItsPromiseAfterAnyFlippedBit(Log log) throws IOException {
         Written written = Written.of(log);
         for (String name : written.disk.list()) {
@@ -100,6 +100,7 @@ class JournalDamageTest {
 
     @ParameterizedTest
     @MethodSource("smallLogs")
+    @Tag("slow")
     void shouldNotDenyItsPromiseAfterAnyTruncatedFile(Log log) throws IOException {
         Written written = Written.of(log);
         for (String name : written.disk.list()) {

@@ -2,28 +2,24 @@ package dev.confab.internal.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.internal.journal.ForgetfulDisk.Operation;
 import dev.confab.internal.journal.JournalRecovery.Outcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Random;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Proves against a plain model, in thousands of seeded steps with power losses, kills and failures between any two writes:
  * nothing forced is lost, nothing truncated returns, what comes back is what was appended, and no promise is forgotten.
  */
-@Tag("deterministic")
 class JournalRandomTest {
 
     private static final JournalOptions OPTIONS = new JournalOptions(2048, 700, true);
     private static final int STEPS = 4_000;
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @SeededTest(8)
     void shouldKeepWhatItPromised(long seed) throws IOException {
         RandomRun run = new RandomRun(seed);
         for (int step = 0; step < STEPS; step++) {

@@ -9,7 +9,6 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("deterministic")
 class VoteFileTest {
 
     private static final String NAME = "vote";
@@ -55,6 +54,7 @@ class VoteFileTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNotLoseAVoteToAnyFlippedBit() throws IOException {
         // given
         VoteFile file = VoteFile.open(disk, false);

@@ -11,8 +11,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The guards under faults, and the machine that looks at them under proof; the whole table is {@link CatchTableTest}. */
-@Tag("cluster")
-@Tag("slow")
 @Tag("alone")
 final class CatchTest {
 

@@ -25,8 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Voters that change while members are killed and started at any step, from a seed: never two leaders of one term, never an
  * acknowledged write lost, and in the end a group that works. More seeds: {@code -Dconfab.seats.rounds=50 -Dconfab.seats.seed=7}.
  */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class ChangesUnderFaultsTest {
 
     private static final List<VoterId> ALL = Stream.of("a", "b", "c", "d", "e")

@@ -14,12 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How leadership goes from one voter to the next. */
-@Tag("cluster")
 final class LeadershipTest {
 
     private static final Duration SHORT = Duration.ofMillis(400);

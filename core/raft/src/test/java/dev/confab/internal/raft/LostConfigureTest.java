@@ -13,8 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A new leader's first word to a follower goes nowhere, and its connection does not break. */
-@Tag("cluster")
-@Tag("slow")
 @Tag("alone")
 final class LostConfigureTest {
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A voter that went down as a candidate, before anybody heard of its term. */
-@Tag("cluster")
+@Tag("slow")
 final class NewerTermTest {
 
     @TempDir

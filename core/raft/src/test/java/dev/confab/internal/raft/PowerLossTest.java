@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The power of all voters fails at once, again and again, while they write. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class PowerLossTest {
 
     @TempDir

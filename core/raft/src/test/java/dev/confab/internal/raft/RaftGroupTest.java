@@ -29,8 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Three ledgers on a network that the test cuts. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class RaftGroupTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -25,6 +25,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +68,7 @@ final class RaftLedgerTest extends LedgerContract {
     }
 
     @Test
+    @Tag("slow")
     void shouldComeBackFromASnapshotAndStillKnowItsRequests() {
         ledger.propose(LedgerFixtures.batch(LedgerFixtures.found())).join();
         Request first = put("once", "1");
@@ -88,6 +90,7 @@ final class RaftLedgerTest extends LedgerContract {
 
     /** Proves that the engine never loses count of the commands: with two under way it does, and takes nothing any more. */
     @Test
+    @Tag("slow")
     void shouldGoOnTakingProposalsOfManyWriters() throws Exception {
         ledger.propose(LedgerFixtures.batch(LedgerFixtures.found())).join();
         Head seen = listener.head();

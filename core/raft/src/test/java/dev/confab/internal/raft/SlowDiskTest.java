@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Voters whose disks take long for each force. */
-@Tag("cluster")
+@Tag("slow")
 final class SlowDiskTest {
 
     /** Less than an election timeout, but the four forces of a vote take more than two. */
@@ -42,7 +42,6 @@ final class SlowDiskTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldWriteIfAForceOutlastsTheDefaultTimeoutsButNotTheElectionTimeout() {
         VoterGroup group = new VoterGroup(home, 3, 1, Set.of());
         try (FaultScenario scenario = new FaultScenario(group, new Random(1))) {

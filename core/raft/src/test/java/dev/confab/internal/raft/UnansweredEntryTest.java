@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real ledger whose engine does not answer an entry, because its state thread is held up. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class UnansweredEntryTest {
 
     private static final VoterId SELF = VoterId.of(PeerId.of("a"));

@@ -31,8 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Voters that change while the group works. */
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class VoterChangesTest {
 
     private static final Duration DEADLINE = Duration.ofSeconds(5);

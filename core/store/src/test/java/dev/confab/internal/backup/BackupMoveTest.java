@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,7 @@ final class BackupMoveTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRefuseToRetireWhatIsUsedOrWasNotMarked() {
         assertThatThrownBy(() -> finish(directory, bucket)).hasMessageContaining("not marked");
         assertThatThrownBy(move(directory, directory)::begin).hasMessageContaining("has files of this cluster");

@@ -2,6 +2,7 @@ package dev.confab.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.internal.backup.Pods.Pod;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.history.Backup;
@@ -392,8 +393,7 @@ final class BackupsTest {
      * Whatever the clocks say and whoever hangs: a founding needs a closed heartbeat or 30 s of silence, and begins with all that the
      * latest cluster had written a minute before it stopped, or before it closed. Older clusters report that they are superseded.
      */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeededTest(3)
     void shouldAlwaysRestoreTheLatestCluster(long seed) {
         Random random = new Random(seed);
         List<Pod> hung = new ArrayList<>();

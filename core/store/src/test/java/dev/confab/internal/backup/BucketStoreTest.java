@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ final class BucketStoreTest extends BackupStoreContract {
     }
 
     @Test
+    @Tag("slow")
     void shouldListAllPagesOrFail() throws IOException {
         s3.pageSize = 1;
         for (int i = 0; i <= BucketStore.PAGES_MAX; i++) {
@@ -95,6 +97,7 @@ final class BucketStoreTest extends BackupStoreContract {
     }
 
     @Test
+    @Tag("slow")
     void shouldReportIgnoredConditionsOnANodeThatOnlyJoins(@TempDir Path unused) {
         Pods pods = new Pods(unused);
         String backups = s3.newBackups();

@@ -2,6 +2,7 @@ package dev.confab.internal.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
@@ -35,12 +36,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -58,12 +57,7 @@ final class FoundingSimulationTest {
     private Path shared;
     private long seconds;
 
-    static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("seeds", 30));
-    }
-
-    @ParameterizedTest
-    @MethodSource("seeds")
+    @SeededTest(30)
     void shouldAlwaysComeBackWithOneLeaderAndAllWrites(long seed) throws IOException {
         foundAndClose(seed);
         for (int life = 0; life < 3; life++) {

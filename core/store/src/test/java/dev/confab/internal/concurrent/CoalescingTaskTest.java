@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -212,6 +213,7 @@ class CoalescingTaskTest {
 
     @Test
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("slow")
     void shouldAnswerNoOtherRequestByRunningAPart() throws InterruptedException {
         AtomicInteger steps = new AtomicInteger();
         Queue<Runnable> turns = new ConcurrentLinkedQueue<>();

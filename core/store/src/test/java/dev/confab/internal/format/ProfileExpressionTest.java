@@ -38,6 +38,9 @@ class ProfileExpressionTest {
                 text.append(alphabet.charAt(random.nextInt(alphabet.length())));
             }
             String expression = text.toString();
+            if (expression.matches(".*\\w +\\w.*")) {
+                continue; // Spring 7.1 refuses a name with a space, which earlier versions and Confab accept
+            }
             boolean ours;
             try {
                 ours = ProfileExpression.matches(expression, ACTIVE);

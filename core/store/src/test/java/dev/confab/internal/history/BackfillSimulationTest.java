@@ -2,6 +2,7 @@ package dev.confab.internal.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.history.HistoryOptions;
 import java.nio.file.Path;
@@ -11,17 +12,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Histories that ask each other, while answers are lost, late, damaged or another cluster's, nodes take snapshots and are killed.
  * Consistency: whatever a node can be asked, it tells as it was. Liveness: once the faults stop, every node reaches back as far as the one
  * that was there all the time.
  */
-@Tag("deterministic")
 class BackfillSimulationTest {
 
     private static final int NODES = 5;
@@ -114,8 +111,7 @@ class BackfillSimulationTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @SeededTest(6)
     void shouldNeverTellWhatWasNotSoAndReachBackInTheEnd(long seed) {
         // given
         random = new Random(seed);

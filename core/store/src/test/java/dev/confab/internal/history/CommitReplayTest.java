@@ -2,6 +2,7 @@ package dev.confab.internal.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.history.HistoryOptions;
 import dev.confab.internal.replica.CommitLog;
 import dev.confab.internal.replica.DiskCopy;
@@ -26,10 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node's copy on disk together with the commits behind it, across restarts, also by a release that knows the copy only. */
-@Tag("deterministic")
 class CommitReplayTest {
 
     private static final String ORDERS = "prod/orders";
@@ -134,6 +133,7 @@ class CommitReplayTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepWhatFollowsTheCopyHoweverMuchIsCommittedWhileItPauses() {
         // given
         start(HistoryOptions.DEFAULT.commits(3));
@@ -199,6 +199,7 @@ class CommitReplayTest {
 
     @ParameterizedTest
     @MethodSource("histories")
+    @Tag("slow")
     void shouldRestartAtTheCopyOrLaterWhenCommitsWereWrittenAheadOfIt(HistoryOptions options) {
         Random random = new Random(59);
         start(options);
@@ -252,6 +253,7 @@ class CommitReplayTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldNotFillTheDiskWithWhatFollowsACopyThatCannotBeWrittenAnew() throws IOException {
         // given
         start(HistoryOptions.DEFAULT.commits(3));
@@ -269,8 +271,7 @@ class CommitReplayTest {
         assertThat(bytesOnDisk()).isLessThan(2 * CommitLog.BYTES_MAX);
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @SeededTest(6)
     void shouldStartWhereItWasOnDiskWhateverCameBefore(long seed) throws IOException {
         Random random = new Random(seed);
         HistoryOptions options = seed % 2 == 0 ? FEW : HistoryOptions.DEFAULT;

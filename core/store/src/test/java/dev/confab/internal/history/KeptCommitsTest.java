@@ -3,6 +3,7 @@ package dev.confab.internal.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.history.AuditEntry;
 import dev.confab.history.HistoryGoneException;
@@ -24,8 +25,6 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A commit that is within the bounds, and on any node's disk, is never given up because of a snapshot. */
 final class KeptCommitsTest {
@@ -42,13 +41,8 @@ final class KeptCommitsTest {
     private final Clockwork disk = new Clockwork();
     private final Neighbours peers = new Neighbours();
 
-    static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("confab.history.seeds", 12));
-    }
-
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void shouldGiveUpNoCommitThroughSnapshotsAndKills(int seed) {
+    @SeededTest(12)
+    void shouldGiveUpNoCommitThroughSnapshotsAndKills(long seed) {
         Random random = new Random(seed);
         for (int i = 0; i < 80; i++) {
             String key = "key" + random.nextInt(12);
@@ -94,9 +88,8 @@ final class KeptCommitsTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void shouldReadRightOrRefuseWithinSmallBounds(int seed) {
+    @SeededTest(12)
+    void shouldReadRightOrRefuseWithinSmallBounds(long seed) {
         Random random = new Random(seed);
         for (int i = 0; i < 80; i++) {
             String namespace = random.nextInt(3) == 0 ? "prod/billing" : ORDERS;

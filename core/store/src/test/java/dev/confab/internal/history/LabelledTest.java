@@ -3,6 +3,7 @@ package dev.confab.internal.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.history.HistoryGoneException;
 import dev.confab.history.HistoryOptions;
@@ -23,8 +24,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows that a labelled revision stays readable when the history drops what is as old. */
 class LabelledTest {
@@ -238,8 +237,7 @@ class LabelledTest {
         assertThat(shop.history().at(ORDERS, first).toMap()).isEqualTo(shop.mapAt(ORDERS, first));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeededTest(3)
     void shouldEqualAListOfMapsWhateverIsLabelledAndDropped(long seed) {
         // given
         Random random = new Random(seed);

@@ -3,6 +3,7 @@ package dev.confab.internal.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.history.Comparison;
@@ -43,10 +44,7 @@ import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Shows by ten thousand random operations that the whole equals a list of plain maps, one for each revision: puts, removals, imports,
@@ -54,7 +52,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * machine saved and restored and the history started again in between. After each step all that can be read is compared, at a past
  * revision too, and how far back it can be read.
  */
-@Tag("deterministic")
 class WholeModelTest {
 
     /** Each restart reads all commits so far, so many short runs cost less than a long one. */
@@ -101,8 +98,7 @@ class WholeModelTest {
         RESTARTED_AFTER_COMPACTION
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @SeededTest(8)
     void shouldEqualAListOfMaps(long seed) {
         // given
         random = new Random(seed);

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class KeyPatternTest {
@@ -28,6 +29,7 @@ class KeyPatternTest {
 
     /** Proves that only the last star is tried anew: with all of them it would take years. */
     @Test
+    @Tag("slow")
     void shouldNotTryAllWays() {
         String pattern = "*a".repeat(500) + "b";
         Assertions.assertTimeoutPreemptively(

@@ -17,11 +17,13 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Proves that whatever is written under a key, a decoder of ours returns a value or refuses it, and does so soon. */
+@Tag("slow")
 class DecoderFuzzTest {
 
     private static final int TEXTS = 10_000;

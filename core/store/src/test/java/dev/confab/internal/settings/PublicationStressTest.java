@@ -33,6 +33,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
 /**
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Timeout;
  * everywhere, so that two numbers are two revisions; that number is the version of each key, and one less than the revision.
  */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class PublicationStressTest {
 
     private static final int ROUNDS = 2;

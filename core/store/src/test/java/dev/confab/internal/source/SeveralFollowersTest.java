@@ -2,6 +2,7 @@ package dev.confab.internal.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.model.ImportMode;
 import dev.confab.source.SourceProblem;
 import dev.confab.source.SourceProblem.Kind;
@@ -15,8 +16,6 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes with copies of one file each, in virtual time: they publish once, and come to rest. */
 final class SeveralFollowersTest {
@@ -164,8 +163,7 @@ final class SeveralFollowersTest {
     }
 
     /** Contents reach the nodes in order, each at its own pace; nodes restart in between, and writes cross. */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @SeededTest(5)
     void shouldPublishNoContentTwiceWhereEachNodeSeesAll(long seed) throws IOException {
         rollOut(new Random(seed), 1, 2_000);
 
@@ -176,8 +174,7 @@ final class SeveralFollowersTest {
     }
 
     /** As above, but nodes do not see all contents, so that one may bring what the others have passed over. */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @SeededTest(8)
     void shouldEndWithTheNewestHoweverItIsRolledOut(long seed) throws IOException {
         int changes = rollOut(new Random(seed), 3, 0);
 

@@ -2,6 +2,7 @@ package dev.confab.internal.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.model.VersionedValue;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,13 +13,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class EntryTableTest {
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @SeededTest(4)
     void shouldBehaveLikeAHashMapAndLeaveOldVersionsAsTheyWere(long seed) {
         // given
         Random random = new Random(seed);

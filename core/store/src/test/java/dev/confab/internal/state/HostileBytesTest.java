@@ -29,7 +29,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every decoder takes garbage with a {@link MalformedException} and no memory worth speaking of. */
-@Tag("deterministic")
 class HostileBytesTest {
 
     private static final int TRIES = 3_000;
@@ -84,6 +83,7 @@ class HostileBytesTest {
 
     @ParameterizedTest
     @MethodSource("decoders")
+    @Tag("slow")
     void shouldRefuseGarbage(Decoder decoder) {
         Random random = new Random(1);
         for (int i = 0; i < TRIES; i++) {
@@ -111,6 +111,7 @@ class HostileBytesTest {
 
     @ParameterizedTest
     @MethodSource("decoders")
+    @Tag("slow")
     void shouldSurviveFlippedAndReplacedBytes(Decoder decoder) {
         Random random = new Random(2);
         for (int i = 0; i < TRIES; i++) {

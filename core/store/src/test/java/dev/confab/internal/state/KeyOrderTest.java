@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,6 +89,7 @@ final class KeyOrderTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldHoldAFullNamespaceAndChangeLittleForOneMoreKey() {
         List<String> keys = new ArrayList<>(
                 IntStream.range(1, 100_000).mapToObj(i -> "rules.number-" + i).toList());

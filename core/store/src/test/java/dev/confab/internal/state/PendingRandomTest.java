@@ -2,6 +2,7 @@ package dev.confab.internal.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.internal.state.codec.RequestCodec;
 import dev.confab.internal.state.codec.StateMachineBytes;
 import dev.confab.model.Condition;
@@ -18,15 +19,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Random values for a time and for good, schedules, cancellations and ticks, while time goes on, stands still or seems to go
  * back; decided by two state machines, one of which is taken out of snapshots, and by plain maps side by side.
  */
-@Tag("deterministic")
 class PendingRandomTest {
 
     private static final int STEPS = 3_000;
@@ -37,8 +34,7 @@ class PendingRandomTest {
     private Reference reference = new Reference();
     private Instant clock = Client.NOON.plusSeconds(60);
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @SeededTest(8)
     void shouldDecideLikePlainMaps(long seed) {
         // given
         random = new Random(seed);

@@ -2,19 +2,17 @@ package dev.confab.internal.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.SeededTest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class PersistentMapTest {
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @SeededTest(4)
     void shouldBehaveLikeAHashMapAndLeaveOldVersionsAsTheyWere(long seed) {
         // given
         Random random = new Random(seed);

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -401,6 +402,7 @@ class SchemaChecksTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRememberNoMoreOfARefusalThanFourKilobytes() {
         // given
         rule("*", "type=integer");

@@ -2,6 +2,7 @@ package dev.confab.internal.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.internal.state.codec.CommitCodec;
 import dev.confab.internal.state.codec.RequestCodec;
 import dev.confab.internal.state.codec.StateCodec;
@@ -15,19 +16,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random commands, decided by the state machine and by plain maps side by side. */
-@Tag("deterministic")
 class StateMachineRandomTest {
 
     private static final int STEPS = 3_000;
     private static final List<String> NAMESPACES = List.of("prod/acme/shop", "prod/acme/cart", "test/acme/shop");
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @SeededTest(5)
     void shouldDecideLikePlainMaps(long seed) {
         // given
         Random random = new Random(seed);

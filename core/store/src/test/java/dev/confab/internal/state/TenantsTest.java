@@ -8,6 +8,7 @@ import dev.confab.access.Grant;
 import dev.confab.access.Quota;
 import dev.confab.access.Quota.Resource;
 import dev.confab.access.Right;
+import dev.confab.fixtures.SeededTest;
 import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.state.access.MissingRight;
@@ -39,8 +40,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a tenant does within its grants and its quota, the others can write and an administrator can revoke. */
 final class TenantsTest {
@@ -70,8 +69,7 @@ final class TenantsTest {
         commit(ROOT, Grants.setMode(AccessMode.ENFORCING));
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @SeededTest(4)
     void shouldLeaveRoomForAQuietTenantBesideAGreedyOne(long seed) {
         Random random = new Random(seed);
         limit(Limit.NAMESPACES, 55);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -165,6 +166,7 @@ class JsonSchemaTest {
 
     /** Proves that a document of two kilobytes which asks 2^39 times is cut off, for names as well. */
     @Test
+    @Tag("slow")
     void shouldGiveUpOnASchemaThatAsksTooOften() {
         String doubling = "{\"$defs\":{\"d0\":{}"
                 + IntStream.range(1, 40)
@@ -198,6 +200,7 @@ class JsonSchemaTest {
 
     /** Proves that the library's own expressions are not used: one of these would try for years. */
     @Test
+    @Tag("slow")
     void shouldGiveUpOnAnExpressionThatTriesTooManyWays() {
         String text = "a".repeat(60) + "b";
         for (String schema : List.of(
@@ -215,6 +218,7 @@ class JsonSchemaTest {
 
     /** Proves that many expressions on many names end, also where none of them looks at a character. */
     @Test
+    @Tag("slow")
     void shouldGiveUpOnTooManyExpressionsForTooManyNames() {
         String patterns = IntStream.range(0, 1_000)
                 .mapToObj(i -> "\"(?!)%d\": true".formatted(i))
@@ -230,6 +234,7 @@ class JsonSchemaTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldJudgeAValueOfAMegabyteOrGiveUp() {
         assertThat(JsonDocument.of("{\"items\": {\"type\": \"integer\"}}").faultsOf(MEGABYTE, budget))
                 .isEmpty();
@@ -256,6 +261,7 @@ class JsonSchemaTest {
 
     /** Proves that a keyword with many parts counts as many: each of these fits everything. */
     @Test
+    @Tag("slow")
     void shouldGiveUpOnAKeywordOfManyParts() {
         String parts = "[" + "true,".repeat(11_999) + "true]";
 

@@ -20,9 +20,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Proves with real threads that a registration falls between two commits, never across one. */
+@Tag("slow")
 class WatchRaceTest {
 
     private static final int COMMITS = 3_000;

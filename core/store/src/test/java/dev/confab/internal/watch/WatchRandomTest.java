@@ -1,5 +1,6 @@
 package dev.confab.internal.watch;
 
+import dev.confab.fixtures.SeededTest;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaLimits;
@@ -15,12 +16,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Proves the contract of watches against a model, for random commits, jumps, slow and refusing executors, late starts. */
-@Tag("deterministic")
 class WatchRandomTest {
 
     private static final List<String> NAMESPACES = List.of(CommitHistory.SHOP, "prod/acme/bank");
@@ -38,12 +35,7 @@ class WatchRandomTest {
     private final List<Told> told = new ArrayList<>();
     private final List<Throwable> failures = new ArrayList<>();
 
-    static LongStream seeds() {
-        return LongStream.rangeClosed(1, 100);
-    }
-
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seeds")
+    @SeededTest(100)
     void shouldTellExactlyWhatTheModelAllows(long seed) {
         // given
         Random random = new Random(seed);

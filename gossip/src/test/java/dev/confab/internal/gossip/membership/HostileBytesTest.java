@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Proves that bytes of whatever kind cost their sender a refusal and this node nothing. */
-@Tag("deterministic")
 class HostileBytesTest {
 
     private static final int ROUNDS = 100_000;
@@ -50,6 +49,7 @@ class HostileBytesTest {
             new Sketch(Collections.nCopies(Sketch.BUCKETS, 1L)));
 
     @Test
+    @Tag("slow")
     void shouldRefuseRandomBytesAsMalformed() {
         Random random = new Random(1);
         for (int i = 0; i < ROUNDS; i++) {
@@ -64,6 +64,7 @@ class HostileBytesTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRefuseMutatedFramesAsMalformedOrReadThem() {
         Random random = new Random(2);
         List<byte[]> frames = GOOD.stream().map(MembershipCodec::encode).toList();

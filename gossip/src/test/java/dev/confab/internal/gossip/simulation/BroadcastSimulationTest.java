@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.Seeds;
 import dev.confab.gossip.wire.PeerId;
 import java.util.List;
 import java.util.Random;
@@ -13,11 +14,9 @@ import org.junit.jupiter.api.Test;
  * Proves that each node's log is a prefix of the one order at every step and never goes back within a life, and that all have
  * everything soon after the faults stop, though entries are compacted, nodes crash into older states and epochs change.
  */
-@Tag("deterministic")
 class BroadcastSimulationTest {
 
-    /** More with {@code -Dsimulation.seeds=N}. */
-    private static final int SEEDS = Integer.getInteger("simulation.seeds", 1_000);
+    private static final int SEEDS = 1_000;
 
     /** After so many times of telling a head to somebody, once a second, all have converged. */
     private static final int ROUNDS_TO_CONVERGE = 8;
@@ -25,13 +24,14 @@ class BroadcastSimulationTest {
     private static final int STEPS_PER_ROUND = 20;
 
     @Test
+    @Tag("seeded")
     void shouldKeepOneOrderUnderFaultsAndConvergeWithinRoundsOnceTheyStop() {
         Seeds.each(SEEDS, seed -> {
             // given // when what must never happen is checked with each message
             BroadcastSimulation simulation = stormy(seed, 2);
             // then equal heads have equal histories: each is the true one
             assertThat(simulation.trace.size()).isPositive();
-            if (seed % 5 == 0) { // takes longer than the faults
+            if (seed % 5 == 1) { // takes longer than the faults
                 assertConverges(simulation);
             }
         });
@@ -53,6 +53,7 @@ class BroadcastSimulationTest {
 
     /** Each step checks that such a node has a prefix of the true log and reports no clash. The liars never stop. */
     @Test
+    @Tag("seeded")
     void shouldGiveNodesThatBelieveOnlyVotersTheWholeTrueLogAmongLiarsAndOldReleases() {
         LongAdder signaturesAccepted = new LongAdder();
         Seeds.each(SEEDS / 20, seed -> {

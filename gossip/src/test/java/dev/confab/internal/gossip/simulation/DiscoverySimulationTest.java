@@ -3,6 +3,7 @@ package dev.confab.internal.gossip.simulation;
 import static dev.confab.internal.gossip.simulation.PodSimulation.STEPS_PER_SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.Seeds;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.membership.FoundingTerms;
 import dev.confab.internal.gossip.simulation.PodSimulation.Pod;
@@ -19,12 +20,12 @@ import org.junit.jupiter.api.Test;
  * Checks the promise of the founding by discovery under random faults, and that every pod is in a cluster once they stop.
  * {@code -Dsimulation.seeds=N} runs more.
  */
-@Tag("deterministic")
 final class DiscoverySimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("simulation.seeds", 15);
+    private static final int SEEDS = 15;
 
     @Test
+    @Tag("seeded")
     void shouldFoundOneClusterThroughRestartsPartitionsAndDeletionsIfAnswersAreCurrent() {
         Seeds.each(SEEDS, seed -> {
             PodSimulation simulation = new PodSimulation(seed);
@@ -34,6 +35,7 @@ final class DiscoverySimulationTest {
     }
 
     @Test
+    @Tag("seeded")
     void shouldFoundOneClusterIfAnswersAreLateStaleAndDifferent() {
         Seeds.each(SEEDS, seed -> {
             PodSimulation simulation = new PodSimulation(seed);
@@ -45,6 +47,7 @@ final class DiscoverySimulationTest {
 
     /** Two clusters can result; the simulation checks that no pod founds against its own answer or is bound to both. */
     @Test
+    @Tag("seeded")
     void shouldBindEachPodToOneClusterIfAnswersAreCut() {
         Seeds.each(SEEDS, seed -> {
             PodSimulation simulation = new PodSimulation(seed);
@@ -59,7 +62,7 @@ final class DiscoverySimulationTest {
 
     @Test
     void shouldFoundOneClusterAmongFiftyPodsAtABoundedRate() {
-        Seeds.each(1 + SEEDS / 50, seed -> {
+        Seeds.each(1, seed -> {
             // given
             PodSimulation simulation = new PodSimulation(seed);
             for (int i = 0; i < 50; i++) {

@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.Seeds;
 import dev.confab.internal.gossip.membership.FormationOutcome;
 import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.gossip.simulation.FormationSimulation.Machine;
@@ -14,12 +15,12 @@ import org.junit.jupiter.api.Test;
  * Proves that no two foundings are ever on the seeds' disks at one time, whatever is lost, doubled, restarted or emptied,
  * and that everybody has a cluster soon after the faults stop.
  */
-@Tag("deterministic")
 class FormationSimulationTest {
 
     private static final int SEEDS = 120;
 
     @Test
+    @Tag("seeded")
     void shouldNeverHaveTwoFoundingsWhateverIsEmptied() {
         Seeds.each(SEEDS, seed -> {
             // given
@@ -35,6 +36,7 @@ class FormationSimulationTest {
     }
 
     @Test
+    @Tag("seeded")
     void shouldMakeEverySeedAFounderWhereNoDiskIsEmptied() {
         Seeds.each(SEEDS / 2, seed -> {
             // given

@@ -2,19 +2,16 @@ package dev.confab.internal.gossip.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.SeededTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** All of gossip, told by one node until when nothing else was committed: what the others make of that. */
-@Tag("deterministic")
 final class FreshFleetTest {
 
     private static final long STEP = 20 * Network.MILLI;
@@ -30,8 +27,7 @@ final class FreshFleetTest {
      * clocks that begin anywhere and go wrong, messages that are lost, doubled and late, nodes that stand still, the first one
      * among them, and nodes that come and go.
      */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @SeededTest(6)
     void shouldHaveAllThatWasCommittedLongerAgo(long seed) {
         Random random = new Random(seed);
         int size = 3 + random.nextInt(20);

@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.Seeds;
 import dev.confab.internal.gossip.membership.MembershipMessage;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +17,6 @@ import org.junit.jupiter.api.Test;
  * Proves what a fleet as a whole does: it finds its dead and nobody else, heals, and costs little. {@code
  * -Dsimulation.fleet=2000} runs it with that many nodes.
  */
-@Tag("deterministic")
 class MemberFleetTest {
 
     private static final int NODES = Integer.getInteger("simulation.fleet", 100);
@@ -24,6 +24,7 @@ class MemberFleetTest {
 
     /** A crash is known to all within 10 s, and 1 % of loss kills nobody. */
     @Test
+    @Tag("seeded")
     void shouldKnowOfEveryCrashWithinTenSecondsAndOfNoOther() {
         Seeds.each(2, seed -> {
             // given
@@ -69,6 +70,7 @@ class MemberFleetTest {
 
     /** A pause of five seconds costs none of the neighbours anything, and the one that paused comes back by itself. */
     @Test
+    @Tag("seeded")
     void shouldBuryNobodyForAPause() {
         Seeds.each(3, seed -> {
             MemberFleet fleet = formed(seed, 60);
@@ -89,6 +91,7 @@ class MemberFleetTest {
 
     /** Those who fall asleep while somebody is suspect, and wake when he has long contradicted, do not bury him. */
     @Test
+    @Tag("seeded")
     void shouldBuryNobodyForHavingSleptThroughHisContradiction() {
         Seeds.each(5, seed -> {
             MemberFleet fleet = formed(seed, 60);
@@ -107,6 +110,7 @@ class MemberFleetTest {
 
     /** A fleet that was cut in two for an hour grows together by itself. */
     @Test
+    @Tag("slow")
     void shouldGrowTogetherAfterAPartitionOfAnHour() {
         Seeds.each(1, seed -> {
             // given all seeds on one side
@@ -146,6 +150,7 @@ class MemberFleetTest {
 
     /** Whatever happens, a minute after it stops all know who lives. */
     @Test
+    @Tag("seeded")
     void shouldAgreeOnceTheFaultsStop() {
         Seeds.each(10, seed -> {
             MemberFleet fleet = formed(seed, 40);

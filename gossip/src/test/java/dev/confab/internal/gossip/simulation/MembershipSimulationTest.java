@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.Seeds;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
@@ -24,13 +25,13 @@ import org.junit.jupiter.api.Test;
  * Proves that every node comes to know where every node is, though messages are lost, nodes come back elsewhere and the
  * network is cut; and that nobody ever goes back to an older record.
  */
-@Tag("deterministic")
 class MembershipSimulationTest {
 
     private static final int NODES = 12;
     private static final List<Seed> SEED_LIST = List.of(Seed.parse("host-0:1"), Seed.parse("node-1=host-1:1"));
 
     @Test
+    @Tag("seeded")
     void shouldAgreeOnEveryAddressOnceTheFaultsStop() {
         Seeds.each(40, seed -> {
             // given

@@ -29,11 +29,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One node asks 1,000, of which one in fifty is silent. Each way takes 1 to 50 ms, and a connection three round trips. */
-@Tag("deterministic")
 final class SurveySimulationTest {
 
     private static final int NODES = 1_000;

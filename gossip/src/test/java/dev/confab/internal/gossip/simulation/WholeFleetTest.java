@@ -2,15 +2,12 @@ package dev.confab.internal.gossip.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.fixtures.SeededTest;
 import java.time.Duration;
 import java.util.Arrays;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** All of gossip together: who is there is found out by the nodes themselves, and the tree is built from that. */
-@Tag("deterministic")
 final class WholeFleetTest {
 
     private static final int SIZE = 60;
@@ -20,8 +17,7 @@ final class WholeFleetTest {
             Conditions.latency(Duration.ofMillis(1), Duration.ofMillis(50)).loss(0.01);
 
     /** Proves that an entry reaches all that live, whoever stands still, crashes and comes, and that nobody is wrongly given up. */
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @SeededTest(2)
     void shouldReachAllAndGiveUpNobodyWhoLives(long seed) {
         WholeFleet fleet = new WholeFleet(SIZE, CONDITIONS, seed);
         fleet.runUntil(fleet::isAgreed, 30);

@@ -20,13 +20,11 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Datagrams between real ports on loopback; what a stranger sends there costs one line in the log. */
 @Timeout(30)
-@Tag("netty")
 final class DatagramTest {
 
     private static final String SUBJECT = "probe";

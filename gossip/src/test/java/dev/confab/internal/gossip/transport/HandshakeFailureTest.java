@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both ends of a connection name the cause of its failure. A side is written as its certificate, key and authority. */
-@Tag("netty")
 final class HandshakeFailureTest {
 
     private static final Duration LONG = Duration.ofSeconds(20);
@@ -136,8 +135,7 @@ final class HandshakeFailureTest {
 
     /** The probes begin before the node with the expired certificate does, so they have failed for longer when that one is reported. */
     @Test
-    @Tag("cluster")
-    @Tag("slow")
+    @Tag("system")
     void shouldReportANodeThatKeepsFailingButNoHealthCheck() throws Exception {
         try (Transport secure = start("secure", "good good ca");
                 Transport plain = start("plain", "none");

@@ -11,13 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both ends of one connection, in virtual time. A tick is a second. */
-@Tag("netty")
 final class KeepAliveTest {
 
     private static final Frame MESSAGE = new Frame.Message("x", new byte[0]);

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** What only sockets have: ports, threads, names, silence. */
 @Timeout(30)
-@Tag("netty")
 class NettyConnectionTest {
 
     private static final Address ANYWHERE = new Address("0.0.0.0", 0);
@@ -192,6 +191,7 @@ class NettyConnectionTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepAnIdleConnection() {
         // given: pings are due every 2 s, and b waits 3 s
         Transport a = start(options("a").silenceMax(Duration.ofSeconds(1)));

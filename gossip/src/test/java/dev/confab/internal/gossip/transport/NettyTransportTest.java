@@ -1,9 +1,6 @@
 package dev.confab.internal.gossip.transport;
 
-import org.junit.jupiter.api.Tag;
-
 /** The contract over plain TCP. */
-@Tag("netty")
 class NettyTransportTest extends TransportContract {
 
     @Override

@@ -18,13 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a node of a later release says beyond what this one knows costs one line in the log, and no connection. */
 @Timeout(30)
-@Tag("netty")
 class NewerPeerTest {
 
     private static final Duration LONG = Duration.ofSeconds(20);

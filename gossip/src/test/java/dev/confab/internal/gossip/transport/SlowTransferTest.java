@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two transports with a link on which {@link #LARGE} takes six seconds. */
-@Tag("netty")
+@Tag("slow")
 final class SlowTransferTest {
 
     private static final byte[] LARGE = new byte[300_000];

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** A stranger costs his own connection and one line in the log, nothing else. */
 @Timeout(120)
-@Tag("netty")
 class StrangerTest {
 
     private static final Hello HELLO =
@@ -173,6 +172,7 @@ class StrangerTest {
 
     /** Proves that whoever opens connections and says nothing keeps no node out, fills no memory and no log. */
     @Test
+    @Tag("slow")
     void shouldServeItsFriendsWhileTenThousandOpenConnectionsAndSayNothing() throws IOException {
         TransportLimits limits = TestLimits.withConnectionsMax(400, 400);
         Deque<SocketChannel> silent = new ArrayDeque<>();

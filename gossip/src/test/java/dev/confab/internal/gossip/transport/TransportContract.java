@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -289,6 +290,7 @@ abstract class TransportContract {
     }
 
     @Test
+    @Tag("slow")
     void shouldLeaveNoFutureOpenWhenItCloses() {
         // given
         Transport a = start("a");

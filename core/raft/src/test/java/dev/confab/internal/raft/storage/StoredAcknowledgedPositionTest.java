@@ -9,6 +9,7 @@ import io.atomix.protocols.raft.storage.log.entry.InitializeEntry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class StoredAcknowledgedPositionTest {
 
     /** Proves that no promise outlives the entries it is about: such a voter could neither stand nor vote again. */
     @Test
+    @Tag("slow")
     void shouldSettleOnNothingThatAPowerLossTakesAway() {
         for (int seed = 0; seed < 20; seed++) {
             // given

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.access.AccessMode;
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
+import dev.confab.fixtures.SeededTest;
 import dev.confab.internal.state.Applied;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
@@ -25,12 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A write is carried out exactly if the grants before it allow it, on every voter and after any restart. */
-@Tag("deterministic")
 final class AccessRandomTest {
 
     private static final List<String> NAMESPACES = List.of("prod", ACME, "prod/acme2", "prod/acme/orders", "test");
@@ -44,8 +41,7 @@ final class AccessRandomTest {
     /** A command, the right that it needs, and its effect on the model. */
     private record Action(Command command, String namespace, Right right, Runnable effect) {}
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @SeededTest(3)
     void shouldAgreeWithANaiveModelOnThreeVoters(long seed) {
         Random random = new Random(seed);
         Voter requests = new Voter(Rules.GRANTS);

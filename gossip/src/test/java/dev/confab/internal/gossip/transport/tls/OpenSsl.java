@@ -1,5 +1,6 @@
 package dev.confab.internal.gossip.transport.tls;
 
+import dev.confab.fixtures.Programs;
 import dev.confab.gossip.transport.Tls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,10 +19,15 @@ public final class OpenSsl {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+    /** Not LibreSSL, which macOS has under the same name. */
+    private static final boolean IS_INSTALLED =
+            Programs.output("openssl", "version").matches("(?s).*OpenSSL [3-9].*");
+
     private final Path folder;
     private final Instant now = Instant.now();
 
     public OpenSsl(Path folder) {
+        Programs.assumeInstalled(IS_INSTALLED, "OpenSSL 3");
         this.folder = folder;
         write("index.txt", "");
         write("ca.cnf", """

@@ -23,8 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("cluster")
-@Tag("slow")
+@Tag("system")
 final class VoterSignaturesTest {
 
     private static final Head HEAD = new Head(new Epoch(1, 7), 300, Chain.EMPTY);
