@@ -6,7 +6,6 @@ import java.net.BindException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.SocketTimeoutException;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +18,7 @@ final class SocketErrors {
 
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
 
-    /** Null until it is learned; empty if loopback does not answer. */
+    /** Null until it is learned. */
     private static volatile @Nullable String refusalText;
 
     private static CompletableFuture<?> learning = CompletableFuture.completedFuture(true);
@@ -57,8 +56,6 @@ final class SocketErrors {
             client.socket().connect(closedPort.bind(anyLoopbackPort()).getLocalAddress(), CONNECT_TIMEOUT_MILLIS);
         } catch (ConnectException e) {
             refusalText = text(e);
-        } catch (SocketTimeoutException e) {
-            refusalText = "";
         } catch (IOException ignored) {
             // out of ports or descriptors, for example; the next failed connection tries again
         }
