@@ -105,7 +105,7 @@ final class CommandTree {
         return commands;
     }
 
-    /** Of the commands only those that the arguments name, which saves a quarter of a second; all if they name none, or for help. */
+    /** Builds only the commands that the arguments name, which saves a quarter of a second. Builds all if they name none or ask for help. */
     static CommandLine of(ConfabCommand program, Console console, List<String> arguments) {
         CommandLine all = new CommandLine(program);
         Map<String, Supplier<ProgramCommand>> commands = commands();
@@ -121,6 +121,7 @@ final class CommandTree {
         }
         return all.setOut(writer(console.out()))
                 .setErr(writer(console.err()))
+                .setAllowSubcommandsAsOptionParameters(true) // a cluster or a file may be named help
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((failure, line) -> complain(console, failure))
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
@@ -152,15 +153,15 @@ final class CommandTree {
             boolean takesValues = command instanceof PutCommand || command instanceof RolloutStartCommand;
             if (takesValues && !first.matches("--[a-z-]+")) { // so may this one
                 return unmatched.isUnknownOption()
-                        ? "an argument that begins with - is no option, and before a value that begins so must be --"
+                        ? "an argument that begins with - is no option; put -- before a value that begins with -"
                         : "there is one argument too many; quote a value with blanks"
-                                + (WindowsArguments.IS_WINDOWS ? ", and give one with * or ? with --file" : "");
+                                + (WindowsArguments.IS_WINDOWS ? ", and use --file if it contains * or ?" : "");
             }
             CommandSpec spec = failure.getCommandLine().getCommandSpec();
             if (unmatched.isUnknownOption()) {
                 String similar =
                         Suggestions.of(first.split("=", 2)[0], spec.optionsMap().keySet());
-                return "there is no option " + first + similar + ", and before a value that begins so must be --";
+                return "there is no option " + first + similar + "; put -- before a value that begins with -";
             }
             Set<String> names = spec.parent() == null
                     ? commands().keySet()

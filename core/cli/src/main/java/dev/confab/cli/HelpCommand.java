@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Unlike picocli's own, it also finds subcommands. */
+/** Prints the help of a command. Unlike picocli's help command, it also finds subcommands. */
 @Command(
         description = "Shows the options and examples of a command.",
         footer = {"", "Example:", "  confab help rollout start"})

@@ -35,7 +35,8 @@ final class StandardOutput extends PrintStream {
 
     /** Whether the reader has closed the pipe. Java tells only by a translated message, so a pipe is broken here to learn its text. */
     boolean isPipeClosed() {
-        if (WindowsArguments.IS_WINDOWS) { // it has three errors for that, and its Pipe is a pair of sockets
+        if (WindowsArguments
+                .IS_WINDOWS) { // the text cannot be learned: a closed pipe has three errors, and Pipe uses sockets
             return isWindowsPipe;
         }
         try {
@@ -50,7 +51,7 @@ final class StandardOutput extends PrintStream {
         }
     }
 
-    /** Java computes the available bytes of a file from its size. It peeks into anything else, which the writing end may not do. */
+    /** On Windows, {@code available()} succeeds for a file and fails for the writing end of a pipe. */
     private static boolean isFileOnWindows() {
         try {
             return new FileInputStream(FileDescriptor.out).available() >= 0;

@@ -25,7 +25,10 @@ final class Suggestions {
 
     /** Whether they are equal once each has lost at most one letter: one is missing, extra, wrong or misplaced. */
     private static boolean isOneTypoApart(String word, String name) {
-        for (int i = 0; i <= word.length() && word.length() <= name.length() + 1; i++) {
+        if (Math.abs(word.length() - name.length()) > 1) {
+            return false;
+        }
+        for (int i = 0; i <= word.length(); i++) {
             for (int j = 0; j <= name.length(); j++) {
                 if (without(word, i).equals(without(name, j))) {
                     return true;

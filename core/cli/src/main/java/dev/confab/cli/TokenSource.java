@@ -115,7 +115,8 @@ public final class TokenSource {
 
     /** Tokens are ASCII, so UTF-16, which PowerShell 5 writes, differs only by its mark and by zero bytes. */
     static String decode(byte[] bytes) {
-        int start = new String(bytes, StandardCharsets.ISO_8859_1).matches("(?s)(\\xff\\xfe|\\xfe\\xff).*") ? 2 : 0;
+        boolean hasByteOrderMark = bytes.length > 1 && (bytes[0] == (byte) 0xff || bytes[0] == (byte) 0xfe);
+        int start = hasByteOrderMark ? 2 : 0;
         return new String(bytes, start, bytes.length - start, StandardCharsets.UTF_8).replace("\0", "");
     }
 

@@ -13,10 +13,10 @@ public final class WindowsArguments {
 
     static final boolean IS_WINDOWS = File.separatorChar == '\\';
 
-    /** A character that the code page lacks becomes a question mark or a similar letter, which only its neighbours give away. */
+    /** A character that the code page lacks becomes a question mark or a similar letter. The latter cannot be detected, so any non-ASCII character counts too. */
     private static final Pattern CONVERTED = Pattern.compile("[?\\P{ASCII}]");
 
-    /** No wildcard expands to a name with such an end; and looking up a network path would contact its host. */
+    /** Values that no wildcard yields (empty, or ending in a dot, slash, colon or space), and network paths, whose look-up would contact the host. */
     private static final Pattern NOT_LOOKED_UP = Pattern.compile("(?s)|.*[./\\\\: ]|[/\\\\][/\\\\?].*");
 
     private WindowsArguments() {}
@@ -24,13 +24,13 @@ public final class WindowsArguments {
     /** Warns once on Windows. It quotes no value, which may be a secret. */
     public static void warn(ConfabCommand program, List<String> values, String fileOption) {
         if (IS_WINDOWS) {
-            doubt(values, System.getProperty("sun.jnu.encoding", "ANSI"))
+            warning(values, System.getProperty("sun.jnu.encoding", "ANSI"))
                     .ifPresent(why -> program.warn("a value may not be what you typed: " + why
                             + "; check what is stored, or give it in a UTF-8 file with " + fileOption));
         }
     }
 
-    static Optional<String> doubt(List<String> values, String codePage) {
+    static Optional<String> warning(List<String> values, String codePage) {
         if (!codePage.equals("UTF-8") && values.stream().anyMatch(CONVERTED.asPredicate())) {
             return Optional.of("Windows replaces characters beyond " + codePage + " with ? or similar letters");
         }

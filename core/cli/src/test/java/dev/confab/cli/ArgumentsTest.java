@@ -22,14 +22,15 @@ final class ArgumentsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "put ns key -headless                   | is no option, and before a value that begins so must be --",
+                "put ns key -headless                   | is no option; put -- before a value that begins with -",
                 "put ns key -h                          | put -- before it",
                 "get ns --help                          | put -- before it",
                 "remove ns a b -h                       | put -- before it",
-                "remove ns a -yhost                     | must be --",
+                "remove ns a -yhost                     | put -- before a value",
                 "import ns a.yml --because --dry-run    | write --because=--dry-run",
                 "put ns key 1 --wait=soon               | a time must be written as",
                 "put ns key 1 --wait 2d                 | at most 1d",
+                "--cluster help put ns key 1 --wait 2d  | at most 1d",
             })
     void shouldRefuseWhatLooksLikeAnOption(String line, String remedy) {
         Ended ended = run(line);
@@ -79,20 +80,20 @@ final class ArgumentsTest {
     @Test
     void shouldDoubtWhatTheCodePageOfWindowsMayHaveChanged() {
         for (String value : List.of("??", "?\u00f3d?", "L\u00f3dz")) {
-            assertThat(WindowsArguments.doubt(List.of("1", value), "Cp1252"))
+            assertThat(WindowsArguments.warning(List.of("1", value), "Cp1252"))
                     .get()
                     .asString()
                     .contains("Cp1252")
                     .doesNotContain(value);
-            assertThat(WindowsArguments.doubt(List.of(value), "UTF-8")).isEmpty();
+            assertThat(WindowsArguments.warning(List.of(value), "UTF-8")).isEmpty();
         }
     }
 
     @Test
     void shouldDoubtOnlyWhatAWildcardMayHaveBecome(@TempDir Path existing) {
-        assertThat(WindowsArguments.doubt(List.of(existing.toString()), "UTF-8"))
+        assertThat(WindowsArguments.warning(List.of(existing.toString()), "UTF-8"))
                 .isPresent();
-        assertThat(WindowsArguments.doubt(List.of("", ".", "..", "/", "*.none", "300ms", "a\0:<"), "Cp1252"))
+        assertThat(WindowsArguments.warning(List.of("", ".", "..", "/", "*.none", "300ms", "a\0:<"), "Cp1252"))
                 .isEmpty();
     }
 

@@ -35,9 +35,7 @@ final class RolloutWaitTest {
         Ended ended = run("rollout start step/bad limit=many --requests --steps 50% --wait --json");
 
         assertThat(ended.exitCode()).as(ended.out()).isEqualTo(1);
-        assertThat(ended.out())
-                .contains("\"id\":\"r", "\"phase\":", "orders-1", "rejects limit")
-                .doesNotContain("openRollouts");
+        assertThat(ended.out()).contains("\"id\":\"r", "\"phase\":", "orders-1", "rejects limit");
         assertThat(limit.get()).isEqualTo(1);
     }
 

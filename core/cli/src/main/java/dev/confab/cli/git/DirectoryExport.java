@@ -158,7 +158,7 @@ final class DirectoryExport {
         }
     }
 
-    /** A repository carries the files to other systems. */
+    /** Warns of paths that differ only in case or that Windows reserves, since the files may be checked out on another system. */
     private void warnIfNotPortable(Set<String> files) {
         Map<String, String> spellings = new TreeMap<>();
         Set<String> paths = new TreeSet<>();

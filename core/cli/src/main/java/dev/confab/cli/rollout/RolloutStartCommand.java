@@ -78,8 +78,9 @@ public final class RolloutStartCommand extends WriteCommand {
         if (!isPreview) {
             StartedRollout started = cluster.send(start, StartedRollout.class);
             Report report = reportStart(cluster, started);
-            // If a node is unwell, the rollout is listed as open until the leader has aborted it.
-            List<String> aborting = report.exitCode() == ExitCode.REFUSED ? List.of(started.id()) : List.of();
+            // A failing rollout is open until the leader has aborted it. JSON still lists it, for scripts.
+            List<String> aborting =
+                    report.exitCode() == ExitCode.REFUSED && !program().isJson() ? List.of(started.id()) : List.of();
             return report.with(RolloutNotices.of(cluster, List.of(namespace)).without(aborting));
         }
         return DryRunReport.of(cluster.dryRun(start), outgoing.refusal());

@@ -153,8 +153,9 @@ final class CopyChoice {
                 .filter(peer -> peer.certificate().equals(certificate))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("no node that answers has the certificate " + certificate
-                        + "; trust the certificate of one of these: "
-                        + (peers.isEmpty() ? "none answered" : CopySurvey.describe(peers))));
+                        + (peers.isEmpty()
+                                ? "; no node answered"
+                                : "; trust the certificate of one of these: " + CopySurvey.describe(peers))));
         if (!head().isBehind(follower.head())) {
             return;
         }
