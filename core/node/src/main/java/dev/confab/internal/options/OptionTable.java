@@ -81,7 +81,7 @@ public final class OptionTable {
             Option.of("tokens.audience", String.class).is("What the claim aud of a token must be or contain."),
             Option.of("tokens.client-id", String.class)
                     .is(
-                            "For Amazon Cognito: accepts tokens without aud that have this client_id and token_use=access. All voters must run 0.5.0."),
+                            "For Amazon Cognito: accepts tokens without aud that have this client_id and token_use=access. All voters must run 0.5.0 or later."),
             Option.of("tokens.keys", String.class)
                     .is(
                             "The https:// address of the provider's JSON Web Key Set (jwks_uri), or a file with it. By default the issuer's discovery document names it."),
