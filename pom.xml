@@ -808,7 +808,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- After a build, with older libraries; see .ci/run. The library stays compiled as applications get it. -->
+      <!-- With older libraries; see .ci/run. -->
       <id>older-spring-boot</id>
       <activation>
         <property>
@@ -818,9 +818,7 @@
       <properties>
         <!-- The tests of our code on Netty. core/spring adds its own. -->
         <surefire.includes>**/transport/**/*Test,**/ThreeNodesTest,**/HttpListenerTest,**/ApiServerTest,**/WaitsTest,**/StatusPageTest</surefire.includes>
-        <confab.tests>!soak</confab.tests>
         <confab.tests.slow.phase>none</confab.tests.slow.phase>
-        <maven.main.skip>true</maven.main.skip>
         <forbiddenapis.skip>true</forbiddenapis.skip>
         <mdep.skip>true</mdep.skip>
         <skipITs>true</skipITs>
@@ -829,6 +827,9 @@
     <profile>
       <!-- mvn verify -Psystem runs the system tests in place of the quick and the slow ones. -->
       <id>system</id>
+      <properties>
+        <confab.tests>alone</confab.tests>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -838,7 +839,6 @@
               <execution>
                 <id>default-test</id>
                 <configuration>
-                  <groups>alone</groups>
                   <forkCount>1</forkCount>
                 </configuration>
               </execution>

@@ -18,6 +18,7 @@
   <properties>
     <confab.module>dev.confab.cli</confab.module>
     <confab.desugar.phase>process-test-classes</confab.desugar.phase>
+    <confab.tests.forks>3</confab.tests.forks>
   </properties>
 
   <dependencies>

@@ -235,7 +235,10 @@
                 <configuration>
                   <!-- That one names types of 4.0; the test of examples/spring sees the health on Boot 3 too. -->
                   <test>*Test, !MonitoringAutoConfigurationTest</test>
-                  <forkCount>2</forkCount>
+                  <groups>${confab.tests}</groups>
+                  <systemPropertyVariables>
+                    <simulation.seeds>${simulation.seeds}</simulation.seeds>
+                  </systemPropertyVariables>
                   <classpathDependencyExcludes>
                     <classpathDependencyExclude>org.springframework:*</classpathDependencyExclude>
                     <classpathDependencyExclude>org.springframework.boot:*</classpathDependencyExclude>

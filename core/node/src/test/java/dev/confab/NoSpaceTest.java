@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Shows what a node does that is started again on a disk that it cannot write: it reads and follows, and votes when it can write. */
+@Tag("slow")
 class NoSpaceTest {
 
     private static final Duration LONG = Duration.ofSeconds(20);

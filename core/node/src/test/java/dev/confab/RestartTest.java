@@ -42,7 +42,6 @@ final class RestartTest {
 
     @Test
     @Execution(CONCURRENT)
-    @Tag("system")
     void shouldServeFromItsDiskWithoutAnyPeer() {
         cluster.startAll();
         cluster.node(0).map("app").put("a", "1").join();
@@ -159,7 +158,6 @@ final class RestartTest {
 
     @Test
     @Execution(CONCURRENT)
-    @Tag("system")
     void shouldReadOnWithoutAQuorumAndWriteAgainWithIt() {
         cluster.steady().startAll(); // the leader must stay in office for longer than the others take to close
         int leader = cluster.leader();

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -194,6 +195,7 @@ final class RestoreTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRestoreNothingOverWhatIsThere() throws IOException {
         // given
         old.node(0).map("app").put("a", "1").join();

@@ -145,7 +145,6 @@ final class VotersTest {
 
     @Test
     @Execution(CONCURRENT)
-    @Tag("system")
     void shouldPromoteDemoteAndTransferByHand() {
         patience = Duration.ofMinutes(5);
         cluster = TestCluster.of(home, 3)

@@ -37,6 +37,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -86,6 +87,7 @@ election-timeout=1s history.enabled=false history.commits=12 history.age=13d his
     }
 
     @Test
+    @Tag("slow")
     void shouldAgreeOnListsAndKeyStores() throws Exception {
         Path store = SecureClusterTest.selfSigned(home);
         Tls tls = Tls.pkcs12(store, "changeit".toCharArray(), store, "changeit".toCharArray());

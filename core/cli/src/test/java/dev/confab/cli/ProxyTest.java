@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ final class ProxyTest {
 
     @ParameterizedTest
     @CsvSource({"proxied/a,limits[/api/cart]", "proxied//b,urls[http://c/../d]", "proxied/../e,.."})
+    @Tag("slow")
     void shouldKeepEveryName(String namespace, String key) {
         user.run("put " + namespace + " " + key + " 5 --for 1h");
 
@@ -88,6 +90,7 @@ final class ProxyTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldReadAListWholeIfAnOlderNodeIsAskedForALaterPage() {
         ConfigMap pages = shop.all().get(0).map("pages");
         for (String key : List.of("a", "b", "c")) {

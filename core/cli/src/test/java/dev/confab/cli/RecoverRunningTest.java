@@ -108,6 +108,7 @@ final class RecoverRunningTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTakeTheNewerBackupThatWaitingPodsName() throws IOException {
         // given
         Path backups = Files.createDirectory(home.resolve("backups"));

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +40,6 @@ final class RecoveryCommandsTest {
     }
 
     @Test
-    @Tag("system")
     void shouldRecoverAStoppedNodeOnlyIfForced() throws IOException {
         try (ShopCluster.Nodes nodes = ShopCluster.Nodes.start(3)) {
             // given

@@ -5,6 +5,7 @@ import static org.springframework.boot.availability.ReadinessState.ACCEPTING_TRA
 import static org.springframework.boot.availability.ReadinessState.REFUSING_TRAFFIC;
 
 import dev.confab.fixtures.FreePorts;
+import dev.confab.fixtures.SeededTest;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -85,9 +86,8 @@ final class ReadinessTest {
         assertThat(answers).containsExactly(503, 503);
     }
 
-    @Test
-    void shouldAgreeWithSpringAfterAnyEvents() {
-        long seed = Long.getLong("simulation.seed", System.nanoTime());
+    @SeededTest(3)
+    void shouldAgreeWithSpringAfterAnyEvents(long seed) {
         Random random = new Random(seed);
         List<AvailabilityState> states =
                 List.of(ACCEPTING_TRAFFIC, REFUSING_TRAFFIC, LivenessState.CORRECT, LivenessState.BROKEN);

@@ -75,6 +75,9 @@ final class RuleSyntaxTest {
     @ParameterizedTest
     @ValueSource(classes = {Beans.class, WithOwnService.class, WithSharedService.class})
     void shouldReadWhatRulesAdmitAndKeepWhatSpringMeans(Class<?> beans) {
+        // Since Spring 7.1 a DefaultConversionService reads sizes itself, and does not know Boot's @DataSizeUnit.
+        boolean ignoresUnit = beans == WithOwnService.class
+                && new DefaultConversionService().canConvert(String.class, DataSize.class);
         try (ConfigurableApplicationContext context = Application.inMemory(
                 beans, "--app.waits=7,1.5s,-1h 30m", "--app.sizes=7,10MB,10MiB,1.5GB,1kb,0.001kB")) {
             Limits limits = context.getBean(Limits.class);
@@ -83,7 +86,7 @@ final class RuleSyntaxTest {
                     .containsExactly(Duration.ofSeconds(7), Duration.ofMillis(1500), Duration.ofMinutes(-90));
             assertThat(limits.sizes())
                     .map(DataSize::toBytes)
-                    .containsExactly(7L << 10, 10L << 20, 10L << 20, 3L << 29, 1024L, 1L);
+                    .containsExactly(ignoresUnit ? 7L : 7L << 10, 10L << 20, 10L << 20, 3L << 29, 1024L, 1L);
             assertThat(context.getBean(Beans.class).timeout).hasSeconds(90);
             assertThat(context.getEnvironment().getProperty("app.none", Duration.class))
                     .isNull();

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -69,6 +70,7 @@ final class CheckersTest {
 
     @ParameterizedTest(name = "{0}, seed {1}")
     @MethodSource("mutations")
+    @Tag("slow")
     void shouldRejectWhatIsWrong(Mutation mutation, long seed) {
         // given
         Optional<History> wrong = mutation.apply(good(seed), seed);

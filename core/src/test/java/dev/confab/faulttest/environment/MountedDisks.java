@@ -39,7 +39,7 @@ public final class MountedDisks implements AutoCloseable {
                 .filter(tool -> !Shell.has(tool))
                 .toList();
         if (!lacking.isEmpty()) {
-            return Optional.of("mounted disks need the commands " + lacking);
+            return Optional.of("missing program: " + String.join(", ", lacking));
         }
         Shell.Done free = Shell.run("losetup", "--find");
         return free.exitCode() == 0

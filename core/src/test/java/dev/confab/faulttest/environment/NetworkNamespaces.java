@@ -24,7 +24,7 @@ public final class NetworkNamespaces implements AutoCloseable {
             return Optional.of("network namespaces need root");
         }
         if (!Shell.has("ip")) {
-            return Optional.of("network namespaces need the command ip");
+            return Optional.of("missing program: ip");
         }
         String probe = "cfprobe" + ProcessHandle.current().pid() % 100_000;
         Shell.Done made = Shell.run("ip", "netns", "add", probe);

@@ -29,7 +29,7 @@ public final class Preload {
             return Optional.of("disks and clocks that fail need Linux");
         }
         if (!Shell.has("gcc")) {
-            return Optional.of("disks and clocks that fail need gcc");
+            return Optional.of("missing program: gcc");
         }
         return Files.isDirectory(SOURCES) ? Optional.empty() : Optional.of(SOURCES + " is not below this directory");
     }

@@ -136,6 +136,7 @@ final class HttpListenerTest {
 
     /** Linux would grow the send buffer to megabytes, and report no progress until a third of it is read. */
     @Test
+    @Tag("slow")
     void shouldKeepAClientThatReadsSlowlyButSteadily() throws IOException {
         start(Duration.ofSeconds(2), NEVER);
         Socket socket = send("GET /large HTTP/1.0\r\n\r\n");
@@ -265,6 +266,7 @@ final class HttpListenerTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldRefuseABodyThatStallsOrDoesNotEnd() throws IOException {
         start(NEVER);
         String chunk = "100000\r\n" + "x".repeat(1 << 20) + "\r\n";

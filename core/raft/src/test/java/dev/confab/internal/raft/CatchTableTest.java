@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Prints the catch table, see {@code docs/internals/testing.md}: {@code mvn -Psoak -pl core/raft -am test
- * -Dtest=CatchTableTest -Dsurefire.failIfNoSpecifiedTests=false -Dseed=7 -Drounds=10 -Drows=VOTES,HANGING}.
+ * -Dtest=CatchTableTest -Dseed=7 -Drounds=10 -Drows=VOTES,HANGING}.
  */
 @Tag("soak")
 final class CatchTableTest {

@@ -39,6 +39,7 @@ final class BackupMoveTest {
 
     @ParameterizedTest
     @CsvSource({"1, false", "2, false", "3, false", "4, false", "5, false", "1, true", "2, true", "3, true"})
+    @Tag("slow")
     void shouldKeepTheNewestBackupIfAllPodsAreKilledAfterAnyStep(int done, boolean goesBack) {
         // given
         List<Runnable> steps = List.of(

@@ -382,7 +382,7 @@ class CommitReplayTest {
         }
     }
 
-    /** Another one for each file that takes its name. Windows has no file keys, so the content stands in. */
+    /** Changes whenever the file is replaced. Windows has no file keys, so the content stands in. */
     private Object keyOfCopy() throws IOException {
         Path file = home.resolve(COPY);
         Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();

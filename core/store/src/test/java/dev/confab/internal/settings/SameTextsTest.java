@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,7 @@ class SameTextsTest {
         "DECIMAL,  '0|1|12|.|-|+|e|E|e5|e-1001|E+1000|NaN|f|x| |\u0660|1e|00'",
         "INTEGER,  '0|1|12|-|+|.|e| |\u0660|00|x'"
     })
+    @Tag("slow")
     void shouldAgree(ValueKind kind, String pieces) {
         Random random = new Random(1);
         String[] all = pieces.split("\\|");

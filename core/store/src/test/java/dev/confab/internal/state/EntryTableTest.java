@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class EntryTableTest {
@@ -102,6 +103,7 @@ class EntryTableTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldGrowAndShrinkWithoutLosingAKey() {
         // given
         Map<String, VersionedValue> all = new HashMap<>();

@@ -10,9 +10,11 @@ import dev.confab.internal.gossip.wire.MalformedException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Proves that bytes from anybody are a message or a {@link MalformedException}, and never more memory than the bytes have. */
+@Tag("slow")
 class BroadcastFuzzTest {
 
     private static final int FRAMES = 100_000;

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,7 @@ final class KeyFormatsTest {
         "ed25519, PRIVATE KEY, genpkey -algorithm ed25519 -out ed25519.key",
         "pss, PRIVATE KEY, genpkey -algorithm rsa-pss -out pss.key"
     })
+    @Tag("slow")
     void shouldConnectWithAKeyOfEachKind(String name, String label, String command) {
         Tls tls = openssl.run(command).node(name, "ca", -1, 100).tls(name, name, "ca");
         assertThat(openssl.read(name + ".key")).startsWith("-----BEGIN " + label);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -236,6 +237,7 @@ final class NodeCertificatesTest {
 
     /** Proves that what is in use always works, in whichever order and in whichever pieces the files are written. */
     @Test
+    @Tag("slow")
     void shouldNeverUseFilesThatDoNotWork() {
         NodeCertificates certificates = start("old", "ca.pem");
         List<String> names = List.of("old", "new", "expired", "of-ending");
