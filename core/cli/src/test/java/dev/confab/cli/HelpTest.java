@@ -113,9 +113,11 @@ class HelpTest {
         assertThat(run("put", "a", "b", "two", "s3cret").err())
                 .contains("too many")
                 .doesNotContain("s3cret");
-        assertThat(run("put", "a", "b", "-s3cret").err()).contains("must be --").doesNotContain("s3cret");
+        assertThat(run("put", "a", "b", "-s3cret").err())
+                .contains("put -- before")
+                .doesNotContain("s3cret");
         assertThat(run("rollout", "start", "a", "--steps=1", "--s3cret").err())
-                .contains("must be --")
+                .contains("put -- before")
                 .doesNotContain("s3cret");
         assertThat(run("put", "a", "b", "c", "--fro").err()).contains("no option --fro");
     }
