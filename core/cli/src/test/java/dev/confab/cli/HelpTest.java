@@ -105,7 +105,7 @@ class HelpTest {
     void shouldNameWhatItDoesNotKnow() {
         assertThat(run("dance", "a").err()).isEqualTo("there is no command dance; see confab --help\n");
         assertThat(run("get", "a", "b", "c").err()).isEqualTo("c is one argument too many; see confab get --help\n");
-        assertThat(run("get", "a", "--fro").err()).startsWith("there is no option --fro, ");
+        assertThat(run("get", "a", "--fro").err()).startsWith("there is no option --fro; ");
     }
 
     @Test

@@ -42,6 +42,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +59,7 @@ import org.springframework.util.ClassUtils;
  * names them is compiled here.
  */
 @EnabledIfSystemProperty(named = "confab.spring-cloud", matches = "true")
+@Tag("slow")
 final class SpringCloudTest {
 
     private static final String FEIGN = "spring.cloud.openfeign.client.config.stock.";
