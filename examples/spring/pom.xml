@@ -115,6 +115,13 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
+        <configuration>
+          <!-- Other fixtures need a newer JUnit than the oldest Spring Boot brings. -->
+          <testIncludes>
+            <testInclude>dev/confab/examples/**</testInclude>
+            <testInclude>dev/confab/fixtures/FreePorts.java</testInclude>
+          </testIncludes>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
