@@ -808,7 +808,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- With older libraries; see .ci/run. -->
+      <!-- After a build, with older libraries; see .ci/run. The library stays compiled as applications get it. -->
       <id>older-spring-boot</id>
       <activation>
         <property>
@@ -820,6 +820,7 @@
         <surefire.includes>**/transport/**/*Test,**/ThreeNodesTest,**/HttpListenerTest,**/ApiServerTest,**/WaitsTest,**/StatusPageTest</surefire.includes>
         <confab.tests.slow.phase>none</confab.tests.slow.phase>
         <forbiddenapis.skip>true</forbiddenapis.skip>
+        <maven.main.skip>true</maven.main.skip>
         <mdep.skip>true</mdep.skip>
         <skipITs>true</skipITs>
       </properties>
