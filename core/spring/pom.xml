@@ -118,7 +118,7 @@
               <test>SpringCloudTest, LiveEqualsFreshTest</test>
               <reportNameSuffix>spring-cloud</reportNameSuffix>
               <argLine>${confab.tests.jvm} -Dconfab.spring-cloud=true -Dsimulation.seeds=1</argLine>
-              <!-- Spring Cloud refuses to start on the newest Boot. -->
+              <!-- Spring Cloud runs on a Boot that it supports, not on the newest. -->
               <classpathDependencyExcludes>
                 <classpathDependencyExclude>org.springframework:*</classpathDependencyExclude>
                 <classpathDependencyExclude>org.springframework.boot:*</classpathDependencyExclude>
