@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A partition that lets packets through proves nothing, nor one that stays when it is healed. */
+@Tag("slow")
 final class NetworkNamespacesTest {
 
     private static final int REFUSED = 1;
