@@ -22,5 +22,6 @@ module dev.confab.gossip {
     exports dev.confab.internal.gossip.transport to dev.confab;
     exports dev.confab.internal.gossip.transport.tls to dev.confab;
     exports dev.confab.internal.gossip.wire to dev.confab;
+    exports dev.confab.internal.supervision to dev.confab;
     exports dev.confab.internal.text to dev.confab;
 }

@@ -40,6 +40,7 @@ public final class Layers {
      */
     private static final List<Set<String>> INTERNAL = List.of(
             Set.of("access", "disk", "text"),
+            Set.of("supervision"),
             Set.of("concurrent", "gossip.wire", "journal", "schema"),
             Set.of("gossip.broadcast", "gossip.membership", "gossip.transport", "state", "validation"),
             Set.of("http", "json", "seal"),

@@ -9,7 +9,8 @@ import org.slf4j.spi.LocationAwareLogger;
 
 /**
  * An SLF4J logger whose messages stay on one line: a line break in a key, an author or a reason cannot forge another. As in SLF4J, a last
- * argument that is a {@code Throwable} is logged with its stack trace. Thread-safe.
+ * argument that is a {@code Throwable} is logged with its stack trace; a {@link Shortage} is named instead. A line that cannot be written
+ * is dropped, and the caller goes on. Thread-safe.
  */
 public final class Log {
 
@@ -52,9 +53,21 @@ public final class Log {
     }
 
     private void log(int level, String format, @Nullable Object[] arguments) {
-        FormattingTuple formatted = MessageFormatter.arrayFormat(format, arguments);
-        String line = Escapes.line(formatted.getMessage());
-        Throwable failure = formatted.getThrowable();
+        try {
+            FormattingTuple formatted = MessageFormatter.arrayFormat(format, arguments);
+            String line = Escapes.line(formatted.getMessage());
+            Shortage shortage = Shortage.of(formatted.getThrowable());
+            if (shortage == null) {
+                write(level, line, formatted.getThrowable());
+            } else {
+                write(level, line.contains(shortage.text()) ? line : line + " (" + shortage.text() + ")", null);
+            }
+        } catch (RuntimeException | Error e) {
+            // there is no other place to report it
+        }
+    }
+
+    private void write(int level, String line, @Nullable Throwable failure) {
         if (logger instanceof LocationAwareLogger located) { // which then names our caller as the source of the line
             located.log(null, Log.class.getName(), level, line, null, failure);
             return;

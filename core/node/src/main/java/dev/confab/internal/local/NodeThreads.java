@@ -9,6 +9,9 @@ import dev.confab.internal.gossip.NodeLoop;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.Stepper;
 import dev.confab.internal.replica.DelayedExecutor;
+import dev.confab.internal.supervision.SupervisedPool;
+import dev.confab.internal.supervision.Supervisor;
+import dev.confab.internal.supervision.Vitals;
 import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
@@ -34,15 +36,16 @@ public final class NodeThreads {
     static final int SETTING_THREADS = 2;
 
     private static final Log log = Log.of(NodeThreads.class);
-    private static final int IDLE_SECONDS = 30;
 
     private final PeerId node;
+    private final Supervisor supervisor;
+    private final Vitals loopVitals;
     private final SerialExecutor loop;
     private final SteppedLoop steppedLoop;
-    private final ScheduledThreadPoolExecutor disk;
-    private final ScheduledThreadPoolExecutor checks;
-    private final ScheduledThreadPoolExecutor unsealing;
-    private final ScheduledThreadPoolExecutor backups;
+    private final SupervisedPool disk;
+    private final SupervisedPool checks;
+    private final SupervisedPool unsealing;
+    private final SupervisedPool backups;
     private final CallbackThreads callbacks;
     private final CallbackQueue futures;
     private final CallbackQueue nestedFutures;
@@ -51,18 +54,29 @@ public final class NodeThreads {
 
     public NodeThreads(PeerId node) {
         this.node = node;
-        this.loop = serialExecutor("loop");
-        this.steppedLoop = new SteppedLoop(loop);
-        this.disk = thread("disk");
-        this.checks = threadWhileUsed("checks");
-        this.unsealing = threadWhileUsed("unseal");
-        this.backups = threadWhileUsed("backups");
-        backups.setCorePoolSize(2);
+        this.supervisor = new Supervisor(node.name(), System::nanoTime);
+        this.loopVitals = supervisor.watch("the node loop");
+        this.loop = SerialExecutor.start(named("loop"), loopVitals::failed);
+        loop.reportTo(loopVitals);
+        this.steppedLoop = new SteppedLoop(loop, supervisor);
+        this.disk = pool("disk", 1);
+        this.checks = pool("checks", 1).whileUsed();
+        this.unsealing = pool("unseal", 1).whileUsed();
+        this.backups = pool("backups", 2).whileUsed();
         this.callbacks = new CallbackThreads(node.name(), loop::schedule, System::nanoTime);
         this.futures = callbacks.queue("futures", "what depends on a future", 1);
         this.nestedFutures = callbacks.queue("futures", "what depends on a future", 1);
         this.listeners = callbacks.queue("listeners", "a listener", LISTENER_THREADS);
         this.settings = callbacks.queue("settings", "a decoder or function of a setting", SETTING_THREADS);
+    }
+
+    public Supervisor supervisor() {
+        return supervisor;
+    }
+
+    /** Whether a task of the loop has not returned for {@link Supervisor#STALL}. */
+    public boolean isLoopStalled() {
+        return loopVitals.isStalled();
     }
 
     /** One task at a time, in order. What is given after the end is dropped. */
@@ -98,34 +112,20 @@ public final class NodeThreads {
     /** For steps of writes that take their time; after the end in the caller's thread, for none may hang. */
     public Executor checks() {
         return task -> {
-            try {
-                checks.execute(guarded(task));
-            } catch (RejectedExecutionException e) {
-                guarded(task).run();
+            if (!checks.offer(task, Duration.ZERO)) {
+                runGuarded(task);
             }
         };
     }
 
     /** Sealed values are decrypted here, one task at a time, in order. What is given after the end is dropped. */
     Executor unsealing() {
-        return task -> {
-            try {
-                unsealing.execute(guarded(task));
-            } catch (RejectedExecutionException e) {
-                // nobody waits for it any more
-            }
-        };
+        return unsealing;
     }
 
     /** Two threads for the directory of the backups. They may hang, so the end does not wait for them; later tasks are dropped. */
     public Executor backups() {
-        return task -> {
-            try {
-                backups.execute(guarded(task));
-            } catch (RejectedExecutionException e) {
-                log.debug("[{}] is closed, and does no more work on backups", node, e);
-            }
-        };
+        return backups;
     }
 
     /** Listeners run here, unless they bring an executor. What is given after the end is dropped. */
@@ -146,19 +146,25 @@ public final class NodeThreads {
     }
 
     public DelayedExecutor disk() {
-        return (task, delay) -> disk.schedule(guarded(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+        return (task, delay) -> {
+            if (!disk.offer(task, delay)) {
+                throw new RejectedExecutionException("node " + node + " is closed");
+            }
+        };
     }
 
     /** Runs on a thread of its own what may hang at the end; the future completes when it is over, however it ended. */
     public CompletableFuture<Void> apart(Runnable task) {
         CompletableFuture<Void> over = new CompletableFuture<>();
-        Runnable last = guarded(task);
-        named("confab-" + node + "-close")
-                .newThread(() -> {
-                    last.run();
-                    over.complete(null);
-                })
-                .start();
+        Runnable last = () -> {
+            runGuarded(task);
+            over.complete(null);
+        };
+        try {
+            named("close").newThread(last).start();
+        } catch (OutOfMemoryError e) { // no thread to be had, and the disk's is there already
+            disk.execute(last);
+        }
         return over;
     }
 
@@ -180,7 +186,7 @@ public final class NodeThreads {
     /** Ends the loop: when this returns in time, no protocol is stepped and no commit applied any more. */
     public void endLoop(long untilNanos) {
         loop.end();
-        await(loop, "loop", untilNanos);
+        hasEnded(loop.awaitEnd(untilNanos), "loop");
     }
 
     /** Waits for the end of the loop, however long that takes. */
@@ -194,44 +200,24 @@ public final class NodeThreads {
      */
     public void end(long untilNanos) {
         loop.end();
-        disk.shutdown();
-        checks.shutdown();
-        unsealing.shutdown();
-        backups.shutdown();
-        await(disk, "disk", untilNanos);
-        await(checks, "checks", untilNanos);
-        await(unsealing, "unseal", untilNanos);
+        disk.end();
+        checks.end();
+        unsealing.end();
+        backups.end();
+        hasEnded(disk.awaitEnd(untilNanos), "disk");
+        hasEnded(checks.awaitEnd(untilNanos), "checks");
+        hasEnded(unsealing.awaitEnd(untilNanos), "unseal");
         if (!hasEnded(callbacks.end(untilNanos), "code of the application")) {
             listeners.endNow();
             settings.endNow();
         }
     }
 
-    /** An error in one task must not end the thread's other work, nor go unseen. */
-    private Runnable guarded(Runnable task) {
-        return () -> {
-            try {
-                task.run();
-            } catch (RuntimeException | Error e) {
-                failed(e);
-            }
-        };
-    }
-
-    private void failed(Throwable cause) {
-        log.error("[{}] a task failed, the node goes on; please report this", node, cause);
-    }
-
-    private void await(SerialExecutor serialExecutor, String purpose, long untilNanos) {
-        hasEnded(serialExecutor.awaitEnd(untilNanos), purpose);
-    }
-
-    private void await(ScheduledThreadPoolExecutor executor, String purpose, long untilNanos) {
+    private void runGuarded(Runnable task) {
         try {
-            long left = Math.max(0, untilNanos - System.nanoTime());
-            hasEnded(executor.awaitTermination(left, TimeUnit.NANOSECONDS), purpose);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            task.run();
+        } catch (RuntimeException | Error e) {
+            log.error("[{}] a task failed while the node was closing", node, e);
         }
     }
 
@@ -242,27 +228,12 @@ public final class NodeThreads {
         return isOver;
     }
 
-    private SerialExecutor serialExecutor(String purpose) {
-        return SerialExecutor.start(named("confab-" + node + "-" + purpose), this::failed);
+    private SupervisedPool pool(String purpose, int threads) {
+        return new SupervisedPool(supervisor, "the " + purpose + " thread", threads, named(purpose));
     }
 
-    private ScheduledThreadPoolExecutor threadWhileUsed(String purpose) {
-        ScheduledThreadPoolExecutor executor = thread(purpose);
-        executor.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-        executor.allowCoreThreadTimeOut(true);
-        return executor;
-    }
-
-    private ScheduledThreadPoolExecutor thread(String purpose) {
-        ScheduledThreadPoolExecutor executor =
-                new ScheduledThreadPoolExecutor(1, named("confab-" + node + "-" + purpose));
-        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        executor.setContinueExistingPeriodicTasksAfterShutdownPolicy(false);
-        executor.setRemoveOnCancelPolicy(true);
-        return executor;
-    }
-
-    private static ThreadFactory named(String name) {
+    private ThreadFactory named(String purpose) {
+        String name = "confab-" + node + "-" + purpose;
         return DetachedThreads.factory(task -> new Thread(null, task, name, 0, false));
     }
 }

@@ -4,6 +4,7 @@ import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.gossip.NodeLoop;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.Stepper;
+import dev.confab.internal.supervision.Supervisor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,24 +12,27 @@ import org.jspecify.annotations.Nullable;
 final class SteppedLoop implements NodeLoop {
 
     private final SerialExecutor executor;
+    private final Supervisor supervisor;
     private volatile @Nullable Stepper stepper;
 
-    SteppedLoop(SerialExecutor executor) {
+    SteppedLoop(SerialExecutor executor, Supervisor supervisor) {
         this.executor = executor;
+        this.supervisor = supervisor;
+        supervisor.wakeWith(executor::nudge);
     }
 
     /** Steps those parts from now on. */
     void start(List<? extends Steppable> parts) {
         Stepper started = new Stepper(parts, System::nanoTime);
         stepper = started;
-        executor.pace(started::turn);
+        executor.pace(hasRun -> Math.min(supervisor.repair(), started.turn(hasRun)));
     }
 
     /** Has the parts stepped within a tick. */
     void wake() {
         Stepper started = stepper;
         if (started != null && !started.isAwake()) {
-            executor.execute(() -> {});
+            executor.nudge();
         }
     }
 

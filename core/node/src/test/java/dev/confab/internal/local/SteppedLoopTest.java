@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.Stepper;
+import dev.confab.internal.supervision.Supervisor;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -16,7 +17,7 @@ final class SteppedLoopTest {
 
     private final Part part = new Part();
     private final SerialExecutor executor = SerialExecutor.start(Thread::new, Throwable::printStackTrace);
-    private final SteppedLoop loop = new SteppedLoop(executor);
+    private final SteppedLoop loop = new SteppedLoop(executor, new Supervisor("a", System::nanoTime));
 
     private static final class Part implements Steppable {
         private final AtomicInteger steps = new AtomicInteger();

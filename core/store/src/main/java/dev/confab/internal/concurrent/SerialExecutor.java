@@ -1,5 +1,6 @@
 package dev.confab.internal.concurrent;
 
+import dev.confab.internal.supervision.Vitals;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -10,15 +11,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One thread that runs tasks in the order in which they come, and timers. A sleeping executor is woken once, however many tasks
- * come meanwhile: on the way of a write the wake-ups cost more than the work. Thread-safe.
+ * come meanwhile: on the way of a write the wake-ups cost more than the work. No {@code Error} ends the thread or loses a
+ * timer. Thread-safe.
  */
 public final class SerialExecutor implements Executor {
 
     /** How many tasks may go before a timer that is due, and before {@link #afterRun}. */
     private static final int RUN_MAX = 64;
+
+    /** Keeps a turn that always fails from taking a whole core. */
+    private static final long FAILURE_PAUSE_NANOS = 10_000_000L;
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::rank));
@@ -28,9 +34,12 @@ public final class SerialExecutor implements Executor {
     private final long originNanos = System.nanoTime();
     private volatile Runnable afterRun = () -> {};
     private volatile Pace pace = hasRun -> Long.MAX_VALUE;
+    private volatile @Nullable Vitals vitals;
+    private volatile boolean isNudged;
     private volatile boolean isEnding;
     private volatile boolean isDropping;
     private volatile boolean hasEnded;
+    private @Nullable Timer newTimer; // confined to the thread
 
     /** Decides how long an executor sleeps that has nothing to do, and may do something of its own before. */
     @FunctionalInterface
@@ -90,14 +99,14 @@ public final class SerialExecutor implements Executor {
     /** Runs a task once, not before the delay has passed. Dropped at the end. */
     public Timer schedule(long delayNanos, Runnable task) {
         Timer timer = new Timer(task, System.nanoTime() + delayNanos, 0);
-        execute(() -> timers.add(timer));
+        execute(() -> newTimer = timer);
         return timer;
     }
 
     /** Runs a task after the delay and then again and again, with that pause in between. Dropped at the end. */
     public Timer repeat(long delayNanos, long pauseNanos, Runnable task) {
         Timer timer = new Timer(task, System.nanoTime() + delayNanos, pauseNanos);
-        execute(() -> timers.add(timer));
+        execute(() -> newTimer = timer);
         return timer;
     }
 
@@ -110,6 +119,17 @@ public final class SerialExecutor implements Executor {
     public void pace(Pace asked) {
         pace = asked;
         execute(() -> {});
+    }
+
+    /** Reports the progress of its thread there from now on. */
+    public void reportTo(Vitals progress) {
+        vitals = progress;
+    }
+
+    /** Causes a turn, as an empty task would, but allocates nothing. */
+    public void nudge() {
+        isNudged = true;
+        LockSupport.unpark(thread);
     }
 
     /** Whether the caller runs on this executor. */
@@ -154,26 +174,46 @@ public final class SerialExecutor implements Executor {
     }
 
     private void run() {
-        while (!isEnding) {
-            boolean hasRun = runTasks(RUN_MAX) | fireTimers();
-            if (hasRun) {
-                run(afterRun);
-            }
-            long restNanos = restNanos(hasRun);
-            if (!hasRun) {
-                sleep(restNanos);
+        boolean isOver = false;
+        while (!isOver) {
+            try {
+                while (!isEnding) {
+                    turn();
+                }
+                runTasks(Integer.MAX_VALUE);
+                hasEnded = true;
+                runTasks(Integer.MAX_VALUE);
+                isOver = true;
+            } catch (Throwable e) {
+                report(e);
+                LockSupport.parkNanos(this, FAILURE_PAUSE_NANOS);
             }
         }
-        runTasks(Integer.MAX_VALUE);
-        hasEnded = true;
-        runTasks(Integer.MAX_VALUE);
+        reportIdle();
+    }
+
+    private void turn() {
+        boolean hasRun = isNudged;
+        if (hasRun) {
+            isNudged = false;
+        }
+        hasRun |= runTasks(RUN_MAX) | fireTimers();
+        if (hasRun) {
+            run(afterRun);
+        }
+        reportBusy();
+        long restNanos = pace.afterTurn(hasRun);
+        if (!hasRun) {
+            reportIdle();
+            sleep(restNanos);
+        }
     }
 
     /** Returns whether a task ran that is not quiet. */
     private boolean runTasks(int most) {
         boolean hasRun = false;
         int count = 0;
-        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+        for (Runnable task = nextTask(); task != null; task = nextTask()) {
             run(task);
             hasRun |= !(task instanceof QuietTask);
             if (++count == most) {
@@ -181,6 +221,14 @@ public final class SerialExecutor implements Executor {
             }
         }
         return hasRun;
+    }
+
+    private @Nullable Runnable nextTask() {
+        if (newTimer != null) {
+            timers.add(newTimer); // may have to grow; if that fails, the next turn tries again
+            newTimer = null;
+        }
+        return tasks.poll();
     }
 
     private boolean fireTimers() {
@@ -199,18 +247,9 @@ public final class SerialExecutor implements Executor {
         return hasFired;
     }
 
-    private long restNanos(boolean hasRun) {
-        try {
-            return pace.afterTurn(hasRun);
-        } catch (RuntimeException | Error e) {
-            onError.accept(e);
-            return 0;
-        }
-    }
-
     private void sleep(long atMostNanos) {
         isAsleep.set(true);
-        if (tasks.isEmpty() && !isEnding) {
+        if (tasks.isEmpty() && !isEnding && !isNudged) {
             Timer next = timers.peek();
             long untilNext = next == null ? Long.MAX_VALUE : next.atNanos - System.nanoTime();
             long nanos = Math.min(untilNext, atMostNanos);
@@ -229,9 +268,35 @@ public final class SerialExecutor implements Executor {
             return;
         }
         try {
+            reportBusy();
             task.run();
-        } catch (RuntimeException | Error e) {
-            onError.accept(e);
+        } catch (Throwable e) {
+            report(e);
+        }
+    }
+
+    private void report(Throwable failure) {
+        try {
+            onError.accept(failure);
+        } catch (Throwable e) {
+            Vitals watched = vitals;
+            if (watched != null) {
+                watched.failed(e);
+            }
+        }
+    }
+
+    private void reportBusy() {
+        Vitals watched = vitals;
+        if (watched != null) {
+            watched.busy();
+        }
+    }
+
+    private void reportIdle() {
+        Vitals watched = vitals;
+        if (watched != null) {
+            watched.idle();
         }
     }
 
