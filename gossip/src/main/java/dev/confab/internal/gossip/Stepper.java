@@ -72,12 +72,23 @@ public final class Stepper {
         lastNanos = now;
         dueNanos = now + TICK_NANOS; // also if a part fails
         isAwake = true;
-        parts.forEach(Steppable::onTick);
+        stepFrom(0);
         isAwake = false; // before the parts are asked: what comes after that they may not know of
         for (int part = 0; part < parts.size(); part++) {
             updateDue(part);
         }
         scheduleFirstDue();
+    }
+
+    /** A part that fails does not keep the later ones from their step. */
+    private void stepFrom(int part) {
+        if (part < parts.size()) {
+            try {
+                parts.get(part).onTick();
+            } finally {
+                stepFrom(part + 1);
+            }
+        }
     }
 
     private void updateDue(int part) {

@@ -34,6 +34,7 @@ public final class Supervisor {
     private final List<Runnable> repairs = new CopyOnWriteArrayList<>();
     private volatile Runnable wakeLoop = () -> {};
     private volatile @Nullable Throwable lastError;
+    private volatile long lastErrorNanos;
     private volatile boolean hasNewError;
     private volatile boolean isRepairing;
 
@@ -81,7 +82,16 @@ public final class Supervisor {
 
     /** Whether the node is not healing, and no part is stalled or lost. */
     public boolean isWell() {
-        return !hasNewError && !isRepairing && parts.stream().allMatch(Vitals::isWell);
+        for (Vitals part : parts) {
+            if (!part.isWell()) {
+                return false;
+            }
+        }
+        return !hasNewError && !isRepairing;
+    }
+
+    public boolean hasStall() {
+        return parts.stream().anyMatch(Vitals::isStalled);
     }
 
     /** Why the node is not {@linkplain #isWell well}. */
@@ -93,6 +103,11 @@ public final class Supervisor {
     /** What only a restart of the process repairs: a thread that cannot be replaced, or a class whose initializer failed. */
     public Optional<String> loss() {
         return parts.stream().flatMap(part -> part.loss().stream()).findFirst();
+    }
+
+    /** Describes the last {@code Error}, if there was one since that time. */
+    public Optional<String> errorSince(long nanos) {
+        return lastError != null && lastErrorNanos - nanos >= 0 ? Optional.of(explain(lastError)) : Optional.empty();
     }
 
     /** Runs the repairs if they are due. Call it on the loop, and again after the returned nanoseconds or when woken. */
@@ -155,6 +170,7 @@ public final class Supervisor {
     }
 
     void note(Throwable error) {
+        lastErrorNanos = now();
         lastError = error;
         hasNewError = true;
         wakeLoop.run();

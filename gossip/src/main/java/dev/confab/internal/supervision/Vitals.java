@@ -4,7 +4,9 @@ import dev.confab.internal.text.Shortage;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +80,17 @@ public final class Vitals {
         }
     }
 
+    /** As {@link CompletableFuture#whenComplete}, but what the action throws is reported, not swallowed. */
+    public <T> void whenComplete(CompletableFuture<T> future, BiConsumer<@Nullable T, @Nullable Throwable> action) {
+        var unused = future.whenComplete((result, failure) -> {
+            try {
+                action.accept(result, failure);
+            } catch (RuntimeException | Error e) {
+                failed(e);
+            }
+        });
+    }
+
     /** This part does not work. The repairs run until it is {@link #repaired}. */
     public void broke(Throwable cause) {
         brokenBy = cause;
@@ -111,7 +124,12 @@ public final class Vitals {
     }
 
     public boolean isStalled() {
-        return busyThread != null && supervisor.now() - busySinceNanos > taskNanosMax;
+        return busyNanos() > taskNanosMax;
+    }
+
+    /** For how long the present task has run; 0 if there is none. */
+    public long busyNanos() {
+        return busyThread == null ? 0 : supervisor.now() - busySinceNanos;
     }
 
     boolean isWell() {
@@ -126,7 +144,7 @@ public final class Vitals {
     Optional<String> problem() {
         Thread thread = busyThread;
         if (thread != null && isStalled()) {
-            long seconds = TimeUnit.NANOSECONDS.toSeconds(supervisor.now() - busySinceNanos);
+            long seconds = TimeUnit.NANOSECONDS.toSeconds(busyNanos());
             return Optional.of(name + " has been stalled for " + seconds + " s at " + topFrames(thread)
                     + "; check that the log's output is read and the disk answers, or take a thread dump");
         }

@@ -1,6 +1,7 @@
 package dev.confab.internal.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,27 @@ final class StepperTest {
         stepper.turn(false);
 
         assertThat(one.steps).isOne();
+    }
+
+    @Test
+    void shouldStepThePartsBehindOneThatFailsAndTryAgainAfterATick() {
+        Steppable failing = new Steppable() {
+            @Override
+            public void onTick() {
+                throw new OutOfMemoryError();
+            }
+
+            @Override
+            public long nanosUntilDue() {
+                return NEVER;
+            }
+        };
+        Stepper sick = new Stepper(List.of(failing, one), () -> now);
+
+        assertThatThrownBy(() -> sick.turn(false)).isInstanceOf(OutOfMemoryError.class);
+
+        assertThat(one.steps).isOne();
+        assertThat(sick.turn(false)).isEqualTo(Stepper.TICK_NANOS);
     }
 
     @Test

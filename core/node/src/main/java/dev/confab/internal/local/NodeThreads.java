@@ -46,6 +46,7 @@ public final class NodeThreads {
     private final SupervisedPool checks;
     private final SupervisedPool unsealing;
     private final SupervisedPool backups;
+    private final Watchdog watchdog;
     private final CallbackThreads callbacks;
     private final CallbackQueue futures;
     private final CallbackQueue nestedFutures;
@@ -59,6 +60,7 @@ public final class NodeThreads {
         this.loop = SerialExecutor.start(named("loop"), loopVitals::failed);
         loop.reportTo(loopVitals);
         this.steppedLoop = new SteppedLoop(loop, supervisor);
+        this.watchdog = new Watchdog(supervisor, loopVitals, pool("watchdog", 1).whileUsed());
         this.disk = pool("disk", 1);
         this.checks = pool("checks", 1).whileUsed();
         this.unsealing = pool("unseal", 1).whileUsed();
@@ -72,6 +74,15 @@ public final class NodeThreads {
 
     public Supervisor supervisor() {
         return supervisor;
+    }
+
+    public Watchdog watchdog() {
+        return watchdog;
+    }
+
+    /** For how long the present task of the loop has run. */
+    public Duration loopBusyTime() {
+        return Duration.ofNanos(loopVitals.busyNanos());
     }
 
     /** Whether a task of the loop has not returned for {@link Supervisor#STALL}. */
@@ -204,6 +215,7 @@ public final class NodeThreads {
         checks.end();
         unsealing.end();
         backups.end();
+        watchdog.end();
         hasEnded(disk.awaitEnd(untilNanos), "disk");
         hasEnded(checks.awaitEnd(untilNanos), "checks");
         hasEnded(unsealing.awaitEnd(untilNanos), "unseal");

@@ -68,6 +68,11 @@ record InitialSync(
     }
 
     void begin() {
+        threads.supervisor().addRepair(() -> {
+            if (!readiness.isDecided() && local.replica().state().revision() > 0) {
+                askLeader();
+            }
+        });
         if (local.replica().state().revision() > 0) {
             readiness.ready();
         } else {

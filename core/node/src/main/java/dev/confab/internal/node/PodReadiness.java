@@ -46,6 +46,7 @@ final class PodReadiness implements InitialSync.Check {
     private final Optional<BackupFloor> floor;
     private final VoteEligibility eligibility;
     private final DataDirectory directory;
+    private int runs;
     private long beginNanos;
     private long nextLogNanos;
     private Duration retry = RETRY_MIN;
@@ -53,6 +54,9 @@ final class PodReadiness implements InitialSync.Check {
 
     /** Returns a future of what the node waits for; empty if this step has passed. */
     private interface Step extends Supplier<CompletableFuture<Optional<String>>> {}
+
+    /** Only the last one goes on. An {@code Error} may have ended a run, so another begins after it. */
+    private record Run(int number, List<Step> steps) {}
 
     PodReadiness(
             NodeContext context, LocalState local, Writer writer, Agreement agreement, VoteEligibility eligibility) {
@@ -73,34 +77,35 @@ final class PodReadiness implements InitialSync.Check {
         List<Step> steps = JoinedFile.covers(directory.path(), head())
                 ? List.of(this::mayVote, this::markJoined)
                 : List.of(this::mayVote, this::join, this::fillHistory, this::mayVote, this::markJoined);
-        var unused = context.replica()
-                .reached(1)
-                .thenRunAsync(
-                        () -> {
-                            beginNanos = System.nanoTime();
-                            nextLogNanos = beginNanos + FIRST_LOG_AFTER.toNanos();
-                            run(steps, 0);
-                        },
-                        context.threads().loop());
+        var unused = context.replica().reached(1).thenRunAsync(() -> restart(steps), context.threads().loop());
+        context.threads().supervisor().addRepair(() -> restart(steps));
     }
 
-    private void run(List<Step> steps, int next) {
-        if (context.readiness().isDecided()) {
+    private void restart(List<Step> steps) {
+        if (head().revision() > 0) {
+            beginNanos = System.nanoTime();
+            nextLogNanos = beginNanos + FIRST_LOG_AFTER.toNanos();
+            run(new Run(++runs, steps), 0);
+        }
+    }
+
+    private void run(Run run, int next) {
+        if (context.readiness().isDecided() || run.number != runs) {
             return;
         }
-        if (next == steps.size()) {
+        if (next == run.steps.size()) {
             InitialSync.becomeReady(local, context.readiness());
             return;
         }
-        var unused = CompletableFuture.completedFuture(steps.get(next))
+        var unused = CompletableFuture.completedFuture(run.steps.get(next))
                 .thenCompose(Step::get)
                 .exceptionally(failure -> Optional.of("a check that failed: " + Failures.unwrap(failure)))
                 .thenAcceptAsync(
-                        missing -> missing.ifPresentOrElse(what -> retry(steps, what), () -> run(steps, next + 1)),
+                        missing -> missing.ifPresentOrElse(what -> retry(run, what), () -> run(run, next + 1)),
                         context.threads().loop());
     }
 
-    private void retry(List<Step> steps, String missing) {
+    private void retry(Run run, String missing) {
         context.readiness().waitsFor(missing);
         long now = System.nanoTime();
         if (now - nextLogNanos >= 0) {
@@ -110,7 +115,7 @@ final class PodReadiness implements InitialSync.Check {
                     context.options().node(),
                     context.readiness().waiting());
         }
-        context.threads().later(retry, () -> run(steps, 0));
+        context.threads().later(retry, () -> run(run, 0));
         retry = retry.multipliedBy(2).compareTo(RETRY_MAX) < 0 ? retry.multipliedBy(2) : RETRY_MAX;
     }
 

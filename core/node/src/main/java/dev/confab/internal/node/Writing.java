@@ -35,7 +35,7 @@ final class Writing {
                 context.route(), random.nextLong(), () -> replica.state().head(), System::nanoTime, departure -> {
                     threads.departures().execute(departure);
                     threads.wakeLoop(); // or it would sleep over the write's deadline
-                });
+                }, threads.supervisor().watch("the sender of writes"));
         this.writer = new Writer(sender, replica, catchUp, threads, System::nanoTime, shown);
         writer.finishBy(new BackupNotices(context.route()));
         RecentView view = new RecentView(writer, replica, context.gossip().viewAge()::nanos, System::nanoTime);

@@ -12,6 +12,7 @@ import dev.confab.internal.state.OutcomeWarnings;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.Seal;
+import dev.confab.internal.supervision.Vitals;
 import dev.confab.model.ClosedException;
 import dev.confab.model.Condition;
 import dev.confab.model.InvalidValueException;
@@ -49,6 +50,7 @@ public final class CheckedWrites {
     private final NodeChecks checks;
     private final WriteQueue queue;
     private final Executor later;
+    private final Vitals vitals;
     private final LongSupplier nanoTime;
     private final WriteTotals totals = new WriteTotals();
     private final InFlight inFlight = new InFlight();
@@ -66,6 +68,7 @@ public final class CheckedWrites {
         this.queue = new WriteQueue(
                 view, command -> KeyLock.of(command, replica.state(), checks.keyring()), threads, nanoTime);
         this.later = threads.checks();
+        this.vitals = threads.supervisor().watch("the checks of writes");
         this.nanoTime = nanoTime;
     }
 
@@ -195,12 +198,11 @@ public final class CheckedWrites {
             encryption.spend(nanoTime.getAsLong() - begunNanos);
             if (look.isPassed()) {
                 mayWarn = Warnings.mayApply(state, command);
-                send(NodeChecks.guarded(look.command(), conditions()))
-                        .whenComplete((outcome, failure) -> answered(state, outcome, failure));
+                vitals.whenComplete(send(NodeChecks.guarded(look.command(), conditions())), (outcome, failure) -> answered(state, outcome, failure));
             } else if (state.revision() >= confirmed) {
                 refuse(state, look);
             } else {
-                send(new Command.Sync()).whenComplete((outcome, failure) -> later(() -> synced(outcome, failure)));
+                vitals.whenComplete(send(new Command.Sync()), (outcome, failure) -> later(() -> synced(outcome, failure)));
             }
         }
 

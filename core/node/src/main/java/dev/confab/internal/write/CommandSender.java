@@ -11,6 +11,7 @@ import dev.confab.internal.raft.NotTakenException;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
+import dev.confab.internal.supervision.Vitals;
 import dev.confab.internal.text.Log;
 import dev.confab.model.ClosedException;
 import dev.confab.model.LimitExceededException;
@@ -51,6 +52,7 @@ public final class CommandSender implements Steppable {
     private final Supplier<Head> seen;
     private final LongSupplier nanoTime;
     private final Executor departures;
+    private final Vitals vitals;
     private final CommandBatcher commandBatcher;
     private final PendingCommands waiting = new PendingCommands();
     private long answeredNanos; // when the leader last did something for this node
@@ -70,11 +72,12 @@ public final class CommandSender implements Steppable {
      * @param seen the head of this node's replica
      * @param departures runs the departure of what was just submitted, at once or when more of the same is there
      */
-    public CommandSender(Route route, long origin, Supplier<Head> seen, LongSupplier nanoTime, Executor departures) {
+    public CommandSender(Route route, long origin, Supplier<Head> seen, LongSupplier nanoTime, Executor departures, Vitals vitals) {
         this.route = route;
         this.seen = seen;
         this.nanoTime = nanoTime;
         this.departures = departures;
+        this.vitals = vitals;
         this.commandBatcher = new CommandBatcher(origin);
         this.answeredNanos = nanoTime.getAsLong();
         this.warnedNanos = answeredNanos - WARNING_PAUSE_NANOS;
@@ -128,12 +131,12 @@ public final class CommandSender implements Steppable {
                 expired.addAll(late);
             }
             count = expired.size() + waiting.size();
-            warnIfSlow(now);
         }
         String others = count > 1 ? ", " + count + " writes of this node waited for one" : "";
         String why = "no leader answered within the deadline" + others;
         expired.forEach(pendingCommand -> pendingCommand.fail(why));
         pump();
+        warnIfSlow(now);
     }
 
     /** While there are commands each tick may end a deadline. */
@@ -142,18 +145,23 @@ public final class CommandSender implements Steppable {
         return waiting.size() == 0 && flight == null ? NEVER : 0;
     }
 
+    /** Logs outside the lock: a blocked log must not block those who write. */
     private void warnIfSlow(long now) {
-        if (now - warnedNanos >= WARNING_PAUSE_NANOS) {
-            waiting.slow(now).ifPresent(first -> {
-                warnedNanos = now;
-                log.warn(
-                        "[{}] {} writes with {} bytes wait, the first for longer than its deadline; they do not fail while the"
-                                + " leader answers those before them. Wait for earlier writes before you make more",
-                        first.node(),
-                        waiting.size(),
-                        waiting.bytes());
-            });
+        Optional<PendingCommand> first;
+        int count;
+        long bytes;
+        synchronized (this) {
+            first = now - warnedNanos >= WARNING_PAUSE_NANOS ? waiting.slow(now) : Optional.empty();
+            warnedNanos = first.isPresent() ? now : warnedNanos;
+            count = waiting.size();
+            bytes = waiting.bytes();
         }
+        first.ifPresent(slow -> log.warn(
+                "[{}] {} writes with {} bytes wait, the first for longer than its deadline; they do not fail while the"
+                        + " leader answers those before them. Wait for earlier writes before you make more",
+                slow.node(),
+                count,
+                bytes));
     }
 
     private boolean isOverdue(Flight under, long now) {
@@ -189,7 +197,7 @@ public final class CommandSender implements Steppable {
         }
         if (next != null) {
             Flight sent = next;
-            deliver(sent).whenComplete((answers, failure) -> onReturn(sent, answers, failure));
+            vitals.whenComplete(deliver(sent), (answers, failure) -> onReturn(sent, answers, failure));
         }
     }
 

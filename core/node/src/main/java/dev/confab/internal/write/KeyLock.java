@@ -50,10 +50,18 @@ final class KeyLock {
                 || other.keys.entrySet().stream().anyMatch(each -> overlaps(each.getKey(), each.getValue()))) {
             return false;
         }
-        isOfEverything = other.isOfEverything;
+        add(other);
+        return true;
+    }
+
+    void add(KeyLock other) {
+        isOfEverything |= other.isOfEverything;
         other.keys.forEach((namespace, some) ->
                 keys.computeIfAbsent(namespace, any -> new HashSet<>()).addAll(some));
-        return true;
+    }
+
+    boolean isEmpty() {
+        return !isOfEverything && keys.isEmpty();
     }
 
     private boolean overlaps(String namespace, Set<String> wanted) {

@@ -3,10 +3,10 @@ package dev.confab.internal.write;
 import dev.confab.internal.raft.Ledger;
 import dev.confab.model.Limit;
 import dev.confab.model.LimitExceededException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** The commands of a node that are to be sent, in their order, bounded by count and bytes. Guarded by its {@link CommandSender}. */
 final class PendingCommands {
 
-    private final Deque<PendingCommand> pendingCommands = new ArrayDeque<>();
+    /** An {@code ArrayDeque} loses all its elements if it finds no heap to grow. */
+    private final Deque<PendingCommand> pendingCommands = new LinkedList<>();
+
     private long bytes;
 
     int size() {

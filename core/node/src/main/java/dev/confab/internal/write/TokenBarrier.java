@@ -71,6 +71,7 @@ public final class TokenBarrier implements ReplicaObserver {
         this.threads = threads;
         this.shown = shown;
         replica.observe(this);
+        threads.supervisor().addRepair(this::look);
     }
 
     /**
@@ -84,6 +85,7 @@ public final class TokenBarrier implements ReplicaObserver {
         requireThisCluster(token, replica.state());
         Place place = enter(wait);
         if (place != null) {
+            threads.watchdog().watch(wait.future, atMost, why -> StaleViewException.before(token, Tokens.of(replica.state()), atMost));
             SerialExecutor.Timer timer = threads.later(atMost, () -> giveUp(place, wait, atMost));
             wait.future.whenComplete((revision, failure) -> {
                 timer.cancel();

@@ -4,14 +4,17 @@ import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.supervision.Vitals;
 import dev.confab.model.ClosedException;
 import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.LimitExceededException;
 import dev.confab.model.NoQuorumException;
 import dev.confab.model.Outcome;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -33,8 +36,10 @@ final class WriteQueue {
     private final Function<Command, KeyLock> lockOf;
     private final NodeThreads threads;
     private final PausableClock clock; // does not count the time in which earlier writes are checked and encrypted
-    private final KeyLock held = new KeyLock();
+    private final Vitals vitals;
+    private final Map<KeyLock, CompletableFuture<Outcome>> holders = new HashMap<>();
     private final Set<Waiting> waiting = new LinkedHashSet<>();
+    private KeyLock held = new KeyLock(); // the union of the holders' locks
     private long waitingChars;
     private long answeredNanos; // when the leader last decided a write of this node
     private @Nullable Waiting busy; // the first, while it starts or refreshes the view
@@ -47,7 +52,7 @@ final class WriteQueue {
 
     private final class Waiting {
 
-        private final CompletableFuture<Outcome> result = new CompletableFuture<>();
+        private final CompletableFuture<Outcome> result;
         private final long sinceNanos = clock.nanos();
         private final Command command;
         private final Duration deadline;
@@ -55,7 +60,8 @@ final class WriteQueue {
         private final long chars;
         private SerialExecutor.@Nullable Timer timer;
 
-        private Waiting(Command command, Duration deadline, Start start) {
+        private Waiting(Command command, Duration deadline, Start start, CompletableFuture<Outcome> result) {
+            this.result = result;
             this.command = command;
             this.deadline = deadline;
             this.start = start;
@@ -74,19 +80,34 @@ final class WriteQueue {
         this.threads = threads;
         this.clock = new PausableClock(nanoTime);
         this.answeredNanos = clock.nanos();
+        this.vitals = threads.supervisor().watch("the queue of writes");
+        threads.supervisor().addRepair(this::repair);
     }
 
     CompletableFuture<Outcome> submit(Command command, Duration deadline, Start start) {
         boolean needsView = needsView(command);
         KeyLock lock = lockOf.apply(command);
-        synchronized (this) {
-            if (isClosed) {
-                return CompletableFuture.failedFuture(new ClosedException("this node is closed; start another"));
-            } else if (!waiting.isEmpty() || needsView || !held.tryAdd(lock)) {
-                return enqueue(new Waiting(command, deadline, start));
+        CompletableFuture<Outcome> result = new CompletableFuture<>();
+        threads.watchdog().watch(result, deadline, why -> giveUp(result, why));
+        try {
+            synchronized (this) {
+                if (isClosed) {
+                    result.completeExceptionally(new ClosedException("this node is closed; start another"));
+                    return result;
+                } else if (!waiting.isEmpty() || needsView || !tryLock(lock, result)) {
+                    enqueue(new Waiting(command, deadline, start, result));
+                    return result;
+                }
             }
+            start(start, deadline, lock, result);
+            return result;
+        } catch (RuntimeException e) {
+            result.completeExceptionally(e);
+            throw e;
+        } catch (Error e) {
+            vitals.failed(e);
+            throw e;
         }
-        return start(start, deadline, lock);
     }
 
     /** Fails what waits, and takes no more. */
@@ -104,10 +125,38 @@ final class WriteQueue {
         return !view.isRecent() && Edits.namespaces(command).findAny().isPresent();
     }
 
-    private CompletableFuture<Outcome> enqueue(Waiting write) {
+    private boolean tryLock(KeyLock lock, CompletableFuture<Outcome> holder) {
+        if (!held.tryAdd(lock)) {
+            return false;
+        }
+        if (!lock.isEmpty()) {
+            holders.put(lock, holder);
+        }
+        return true;
+    }
+
+    /** The write is overdue on a sick node. It may have been dropped with its lock or its place in the queue. */
+    private synchronized RuntimeException giveUp(CompletableFuture<Outcome> result, String why) {
+        holders.values().remove(result);
+        waiting.stream().filter(each -> each.result == result).findFirst().ifPresent(this::remove);
+        repair();
+        return Writer.overdue(why);
+    }
+
+    private synchronized void repair() {
+        KeyLock all = new KeyLock();
+        holders.keySet().forEach(all::add);
+        held = all;
+        if (!waiting.isEmpty()) {
+            advanceLater();
+        }
+    }
+
+    private void enqueue(Waiting write) {
         LimitExceededException excess = PendingCommands.excess(waiting.size() + 1L, waitingChars + write.chars);
         if (excess != null) {
-            return CompletableFuture.failedFuture(excess);
+            write.result.completeExceptionally(excess);
+            return;
         }
         waiting.add(write);
         waitingChars += write.chars;
@@ -115,10 +164,9 @@ final class WriteQueue {
         if (waiting.size() == 1) {
             advanceLater();
         }
-        return write.result;
     }
 
-    private CompletableFuture<Outcome> start(Start start, Duration left, KeyLock lock) {
+    private void start(Start start, Duration left, KeyLock lock, CompletableFuture<Outcome> result) {
         CompletableFuture<Outcome> started;
         clock.pause();
         try {
@@ -129,16 +177,16 @@ final class WriteQueue {
         } finally {
             clock.resume();
         }
-        CompletableFuture<Outcome> result = new CompletableFuture<>();
-        var unused = started.whenComplete((outcome, failure) -> {
+        vitals.whenComplete(started, (outcome, failure) -> {
             release(lock, !(failure instanceof NoQuorumException || failure instanceof IndeterminateWriteException));
             complete(result, outcome, failure);
         });
-        return result;
     }
 
     private synchronized void release(KeyLock lock, boolean isAnswered) {
-        held.remove(lock);
+        if (!lock.isEmpty() && holders.remove(lock) != null) {
+            held.remove(lock);
+        }
         answeredNanos = isAnswered ? clock.nanos() : answeredNanos;
         if (!waiting.isEmpty()) {
             advanceLater();
@@ -148,6 +196,7 @@ final class WriteQueue {
     /** Until that step is over the writes wait for this node, not for the leader. */
     private void advanceLater() {
         clock.pause();
+try {
         threads.checks().execute(() -> {
             try {
                 advance();
@@ -155,6 +204,10 @@ final class WriteQueue {
                 clock.resume();
             }
         });
+} catch (Error e) {
+clock.resume();
+vitals.failed(e);
+}
     }
 
     /** Takes one step for the first write. */
@@ -168,23 +221,23 @@ final class WriteQueue {
             }
             first = waiting.iterator().next();
             lock = needsView(first.command) ? null : lockOf.apply(first.command);
-            if (lock != null && !held.tryAdd(lock)) {
+            left = first.left();
+            if (lock != null && !tryLock(lock, first.result)) {
                 return;
             }
             busy = first;
-            left = first.left();
         }
         if (lock == null) {
-            var unused = view.refresh(left).whenComplete((nothing, failure) -> onRefreshed(first, failure));
+            vitals.whenComplete(view.refresh(left), (nothing, failure) -> onRefreshed(first, failure));
             return;
         }
         try {
-            var unused = start(first.start, left, lock)
-                    .whenComplete((outcome, failure) -> complete(first.result, outcome, failure));
+            start(first.start, left, lock, first.result);
         } catch (RuntimeException | Error e) {
             first.result.completeExceptionally(e);
+        } finally {
+            goOn(first, true);
         }
-        goOn(first, true);
     }
 
     private void onRefreshed(Waiting first, @Nullable Throwable failure) {
@@ -201,7 +254,7 @@ final class WriteQueue {
     }
 
     private synchronized void goOn(Waiting first, boolean isDone) {
-        busy = null;
+        busy = busy == first ? null : busy;
         if (isDone) {
             remove(first);
         }
@@ -223,8 +276,8 @@ final class WriteQueue {
     }
 
     private void remove(Waiting write) {
-        waiting.remove(write);
-        waitingChars -= write.chars;
+        busy = busy == write ? null : busy;
+        waitingChars -= waiting.remove(write) ? write.chars : 0;
         if (write.timer != null) {
             write.timer.cancel();
         }
@@ -235,7 +288,7 @@ final class WriteQueue {
     }
 
     /** Without the wrapper that a dependent future would put around the failure. */
-    private static void complete(
+    static void complete(
             CompletableFuture<Outcome> result, @Nullable Outcome outcome, @Nullable Throwable failure) {
         if (failure == null) {
             result.complete(Objects.requireNonNull(outcome));

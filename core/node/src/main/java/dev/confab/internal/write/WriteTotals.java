@@ -70,14 +70,13 @@ public final class WriteTotals {
         long begunNanos = nanoTime.getAsLong();
         CompletableFuture<Outcome> counted = new CompletableFuture<>();
         write.whenComplete((outcome, failure) -> {
+try {
             results.get(Result.of(outcome, failure)).increment();
             calls.returned(nanoTime.getAsLong() - begunNanos);
-            if (failure == null) {
-                counted.complete(outcome);
-            } else {
-                counted.completeExceptionally(failure);
-            }
-        });
+} finally {
+WriteQueue.complete(counted, outcome, failure);
+}
+});
         return counted;
     }
 

@@ -3,6 +3,7 @@ package dev.confab.internal.write;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.local.NodeThreads;
+import dev.confab.internal.local.Watchdog;
 import dev.confab.internal.raft.Answer;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Cause;
@@ -11,9 +12,12 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.Tokens;
+import dev.confab.internal.supervision.Vitals;
 import dev.confab.model.ClosedException;
+import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.NoQuorumException;
 import dev.confab.model.Outcome;
+import dev.confab.model.RequestId;
 import dev.confab.model.RulesUpgradeRequiredException;
 import dev.confab.model.Token;
 import java.time.Duration;
@@ -39,6 +43,7 @@ public final class Writer {
     private final Replica replica;
     private final CatchUp catchUp;
     private final NodeThreads threads;
+    private final Vitals vitals;
     private final LongSupplier nanoTime;
     private final LongFunction<CompletableFuture<Void>> shown;
     private final Set<Written> open = ConcurrentHashMap.newKeySet();
@@ -65,8 +70,10 @@ public final class Writer {
         this.replica = replica;
         this.catchUp = catchUp;
         this.threads = threads;
+        this.vitals = threads.supervisor().watch("the writer");
         this.nanoTime = nanoTime;
         this.shown = shown;
+        threads.supervisor().addRepair(() -> open.removeIf(written -> written.told.isDone()));
     }
 
     /** Call it before the first write. */
@@ -90,8 +97,9 @@ public final class Writer {
         Written written = new Written(command, nanoTime.getAsLong(), deadline);
         CompletableFuture<Answer> answered =
                 commandSender.submit(cause, by.token(), command, deadline); // throws for bad texts
+        threads.watchdog().watch(written.told, deadline, Writer::overdue);
         open.add(written);
-        answered.whenComplete((answer, failure) -> {
+        vitals.whenComplete(answered, (answer, failure) -> {
             if (answer == null) {
                 fail(written, cause(failure));
             } else {
@@ -101,6 +109,14 @@ public final class Writer {
             }
         });
         return written.told;
+    }
+
+    /** The failure of a write that the {@link Watchdog} ends. */
+    static RuntimeException overdue(String why) {
+        return new IndeterminateWriteException(
+                new RequestId(0, 0),
+                "the write may or may not be committed, so check the value before you write again: " + why,
+                null);
     }
 
     /** Why the voters of that cluster cannot be given the command; empty if they can. */
@@ -146,7 +162,7 @@ public final class Writer {
         catchUp.missing(decision.revision());
         CompletableFuture<State> reached = replica.reached(decision.revision());
         SerialExecutor.Timer timer = threads.later(left(written), () -> reached.cancel(false));
-        reached.whenComplete((state, failure) -> {
+        vitals.whenComplete(reached, (state, failure) -> {
             timer.cancel();
             if (failure == null) {
                 onReached(written, decision);
@@ -172,7 +188,7 @@ public final class Writer {
             return;
         }
         SerialExecutor.Timer timer = threads.later(left(written), () -> settings.cancel(false));
-        settings.whenComplete((nothing, failure) -> {
+        vitals.whenComplete(settings, (nothing, failure) -> {
             timer.cancel();
             tell(written, decision, failure == null);
         });

@@ -19,6 +19,7 @@ import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.Limits;
+import dev.confab.internal.supervision.Supervisor;
 import dev.confab.internal.write.CatchUp;
 import dev.confab.internal.write.CommandSender;
 import dev.confab.internal.write.Writer;
@@ -46,7 +47,7 @@ final class InitialSyncTest {
     private final LocalState local = new LocalState(options, null, Identity.fresh("test", NODE, 1), threads, () -> {});
     private final Replica replica = local.replica();
     private final CommandSender commandSender = new CommandSender(
-            (items, token, atMost) -> answers, 1, () -> replica.state().head(), System::nanoTime, Runnable::run);
+            (items, token, atMost) -> answers, 1, () -> replica.state().head(), System::nanoTime, Runnable::run, new Supervisor("a", System::nanoTime).watch("the sender"));
 
     @AfterEach
     void close() {

@@ -22,6 +22,7 @@ import dev.confab.internal.state.Limits;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.supervision.Supervisor;
 import dev.confab.model.ImportMode;
 import dev.confab.model.InvalidValueException;
 import dev.confab.model.NoQuorumException;
@@ -73,7 +74,7 @@ final class CheckedWritesTest {
     private volatile boolean isCutOff;
 
     private CommandSender commandSender(long origin, Route route) {
-        return new CommandSender(route, origin, () -> replica.state().head(), System::nanoTime, Runnable::run);
+        return new CommandSender(route, origin, () -> replica.state().head(), System::nanoTime, Runnable::run, new Supervisor("a", System::nanoTime).watch("the sender"));
     }
 
     private CompletableFuture<List<Answer>> held(byte[] items, BearerToken token, Duration atMost) {

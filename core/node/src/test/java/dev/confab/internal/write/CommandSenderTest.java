@@ -20,6 +20,7 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.StateMachine;
 import dev.confab.internal.state.codec.RequestCodec;
+import dev.confab.internal.supervision.Supervisor;
 import dev.confab.model.ClosedException;
 import dev.confab.model.ImportMode;
 import dev.confab.model.IndeterminateWriteException;
@@ -76,7 +77,7 @@ final class CommandSenderTest {
     private boolean isProgressing;
     private Duration patience = Duration.ZERO;
     private final CommandSender commandSender =
-            new CommandSender(route, 1, () -> machine.state().head(), () -> nanos(), Runnable::run);
+            new CommandSender(route, 1, () -> machine.state().head(), () -> nanos(), Runnable::run, new Supervisor("a", System::nanoTime).watch("the sender"));
     private long now = 1_000;
 
     private record Sent(byte[] items, BearerToken token, CompletableFuture<List<Answer>> answers) {}

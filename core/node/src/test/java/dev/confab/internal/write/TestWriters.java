@@ -18,6 +18,7 @@ import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.Limits;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
+import dev.confab.internal.supervision.Supervisor;
 import dev.confab.model.Outcome;
 import java.time.Clock;
 import java.time.Duration;
@@ -89,7 +90,7 @@ final class TestWriters implements AutoCloseable {
                     origins.incrementAndGet(),
                     () -> replica.state().head(),
                     this::now,
-                    Runnable::run);
+                    Runnable::run, new Supervisor("a", System::nanoTime).watch("the sender"));
             Writer writer = new Writer(
                     sender, replica, this, threads, this::now, revision -> CompletableFuture.completedFuture(null));
             RecentView view = new RecentView(writer, replica, (epoch, now) -> viewAgeNanos, this::now);

@@ -14,6 +14,7 @@ import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
+import dev.confab.internal.supervision.Supervisor;
 import dev.confab.model.ClosedException;
 import dev.confab.model.Condition;
 import dev.confab.model.Limit;
@@ -46,7 +47,7 @@ final class WriterTest {
     private final List<Commit> brought = new CopyOnWriteArrayList<>();
     private final CompletableFuture<List<Answer>> answers = new CompletableFuture<>();
     private final CommandSender commandSender = new CommandSender(
-            (items, token, atMost) -> answers, 1, () -> replica.state().head(), System::nanoTime, Runnable::run);
+            (items, token, atMost) -> answers, 1, () -> replica.state().head(), System::nanoTime, Runnable::run, new Supervisor("a", System::nanoTime).watch("the sender"));
     private CompletableFuture<Void> settings = CompletableFuture.completedFuture(null);
     private final Writer writer =
             new Writer(commandSender, replica, new Supply(), threads, System::nanoTime, revision -> settings);

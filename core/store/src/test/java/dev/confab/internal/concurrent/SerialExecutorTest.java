@@ -157,6 +157,25 @@ class SerialExecutorTest {
     }
 
     @Test
+    void shouldKeepItsTimersIfTheErrorHandlerAndThePaceThrow() {
+        SerialExecutor sick = SerialExecutor.start(task -> new Thread(task, "sick"), failure -> {
+            throw new OutOfMemoryError("in the handler");
+        });
+        AtomicInteger fired = new AtomicInteger();
+
+        sick.pace(hasRun -> {
+            throw new OutOfMemoryError("in the pace");
+        });
+        sick.repeat(0, 1_000_000, () -> {
+            fired.incrementAndGet();
+            throw new OutOfMemoryError("in the timer");
+        });
+
+        await().untilAsserted(() -> assertThat(fired).hasValueGreaterThan(3));
+        sick.endNow();
+    }
+
+    @Test
     void shouldSayWhenItHasNothingLeftToDo() throws Exception {
         // given
         List<String> order = new CopyOnWriteArrayList<>();

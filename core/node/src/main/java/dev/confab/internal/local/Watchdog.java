@@ -1,0 +1,85 @@
+package dev.confab.internal.local;
+
+import dev.confab.internal.supervision.SupervisedPool;
+import dev.confab.internal.supervision.Supervisor;
+import dev.confab.internal.supervision.Vitals;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+
+/**
+ * Fails the overdue calls of a sick node, on a thread of its own. Usually the node loop ends a call, and knows more about its fate; but
+ * the loop may be stalled, or an {@code Error} may have dropped the call. Thread-safe.
+ */
+public final class Watchdog {
+
+    /** The pause between two checks while calls are open, and the head start of the node loop. */
+    private static final Duration PAUSE = Duration.ofMillis(250);
+
+    private final Supervisor supervisor;
+    private final Vitals loop;
+    private final SupervisedPool thread;
+    private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
+
+    private record Call(
+            CompletableFuture<?> future,
+            long sinceNanos,
+            long patienceNanos,
+            Function<String, RuntimeException> failure) {}
+
+    Watchdog(Supervisor supervisor, Vitals loop, SupervisedPool thread) {
+        this.supervisor = supervisor;
+        this.loop = loop;
+        this.thread = thread;
+        supervisor.addRepair(this::schedule);
+    }
+
+    /** Watches a call. The function makes its failure from a text that says what is wrong with this node. */
+    public void watch(CompletableFuture<?> future, Duration deadline, Function<String, RuntimeException> failure) {
+        calls.add(new Call(future, System.nanoTime(), deadline.toNanos(), failure));
+        schedule();
+    }
+
+    void end() {
+        thread.end();
+    }
+
+    private void schedule() {
+        if (!isScheduled.get() && !calls.isEmpty() && isScheduled.compareAndSet(false, true)) {
+            try {
+                if (!thread.offer(this::check, PAUSE)) { // the node is closed, and fails all calls itself
+                    isScheduled.set(false);
+                    calls.clear();
+                }
+            } catch (Error e) {
+                isScheduled.set(false);
+                loop.failed(e);
+            }
+        }
+    }
+
+    private void check() {
+        try {
+            calls.removeIf(call -> call.future.isDone() || failIfOverdue(call));
+        } finally {
+            isScheduled.set(false);
+            schedule();
+        }
+    }
+
+    /** On a healthy node a call may outlast its deadline, since the time behind earlier writes does not count. */
+    private boolean failIfOverdue(Call call) {
+        if (System.nanoTime() - call.sinceNanos - PAUSE.toNanos() < call.patienceNanos) {
+            return false;
+        }
+        Optional<String> cause = loop.busyNanos() - PAUSE.toNanos() > call.patienceNanos
+                ? Optional.of("the node loop is stalled, see status().problem()")
+                : supervisor.errorSince(call.sinceNanos);
+        return cause.isPresent() && call.future.completeExceptionally(call.failure.apply(cause.get()));
+    }
+}
