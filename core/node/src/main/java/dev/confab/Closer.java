@@ -3,9 +3,13 @@ package dev.confab;
 import dev.confab.internal.concurrent.CallbackThreads;
 import dev.confab.internal.concurrent.DetachedThreads;
 import dev.confab.internal.local.NodeOptions;
+import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.text.Log;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -17,13 +21,18 @@ final class Closer {
 
     private static final Log log = Log.of(Closer.class);
 
+    /** A task of the loop that has run for this long may never end. */
+    private static final Duration SUSPICIOUS = Duration.ofMillis(500);
+
     private final NodeOptions options;
+    private final NodeThreads threads;
     private final Runnable closeParts;
     private final AtomicBoolean hasBegun = new AtomicBoolean();
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile @Nullable Thread hook;
 
-    Closer(NodeOptions options, Runnable closeParts) {
+    Closer(NodeOptions options, NodeThreads threads, Runnable closeParts) {
+        this.threads = threads;
         this.options = options;
         this.closeParts = closeParts;
     }
@@ -44,7 +53,7 @@ final class Closer {
     void close() {
         if (hasBegun.compareAndSet(false, true)) {
             try {
-                closeParts.run();
+                closeParts();
             } finally {
                 closed.countDown();
                 removeHook();
@@ -54,8 +63,27 @@ final class Closer {
         }
     }
 
+    /** A stalled thread may hold a lock that the close needs, such as the log's. So the caller then only waits, and logs nothing. */
+    private void closeParts() {
+        if (!mayBeStalled()) {
+            closeParts.run();
+            return;
+        }
+        try {
+            threads.apart(closeParts).get(options.closeWithin().toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            // the close goes on when the stall ends
+        }
+    }
+
+    private boolean mayBeStalled() {
+        return threads.supervisor().hasStall() || threads.loopBusyTime().compareTo(SUSPICIOUS) > 0;
+    }
+
     private void onShutdown() {
-        if (!hasBegun.get()) {
+        if (!hasBegun.get() && !mayBeStalled()) {
             log.info(
                     "[{}] closes because the JVM shuts down; reads go on. An application that still writes during its"
                             + " shutdown sets withoutShutdownHook() and closes the node itself",

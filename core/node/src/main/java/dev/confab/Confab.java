@@ -121,7 +121,7 @@ public final class Confab implements AutoCloseable {
         this.liveStartWithin = options.liveStartWithin();
         this.startCheck = new StartCheck(node, liveWithin, liveStartWithin);
         this.frontEnds = frontEnds;
-        this.closer = new Closer(options.node(), this::closeParts);
+        this.closer = new Closer(options.node(), node.threads(), this::closeParts);
         if (frontEnds != null) {
             frontEnds.serve(this, node, startCheck);
         }

@@ -147,6 +147,10 @@ final class MetricList {
                 "confab_disk_failing",
                 "Whether this node could not write to its disk.",
                 () -> number(values.isDiskFailing()));
+        gauge(
+                "confab_impaired",
+                "Whether this node is healing after a shortage, has a stalled thread, or has failed for good.",
+                () -> number(values.node().nodeHealth().isImpaired()));
         addEach(
                 "confab_rejected_datagrams_total",
                 Metric.Type.COUNTER,

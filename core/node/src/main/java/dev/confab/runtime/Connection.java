@@ -11,7 +11,8 @@ public enum Connection {
 
     /**
      * It serves, but nobody confirms that its view is live, as where no leader has a majority, or what was on disk is not
-     * confirmed yet; or its disk fails; or it cannot reach a leader that others reach.
+     * confirmed yet; or its disk fails; or it cannot reach a leader that others reach; or it is healing after a shortage,
+     * has a stalled thread, or has failed for good.
      */
     DEGRADED,
 

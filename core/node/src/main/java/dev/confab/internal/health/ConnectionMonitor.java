@@ -28,7 +28,8 @@ public final class ConnectionMonitor {
         this.heardNanos = nanoTime.getAsLong();
     }
 
-    synchronized Connection now() {
+    /** Takes no lock, which a stalled loop might hold. */
+    Connection now() {
         return states.now();
     }
 

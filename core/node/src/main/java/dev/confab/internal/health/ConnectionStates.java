@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how a node stands to its cluster. Pure: stepped by facts and a clock. Not thread-safe.
+ * Decides how a node stands to its cluster. Pure: stepped by facts and a clock. Not thread-safe, except {@link #now}.
  *
  * <table>
  * <caption>From the state in the row to that in the column, where the facts have said so for {@link #SETTLED} or "at once"</caption>
@@ -29,7 +29,7 @@ final class ConnectionStates {
     /** How long another state must be due before it is so. */
     static final Duration SETTLED = Duration.ofSeconds(1);
 
-    private Connection now = Connection.JOINING;
+    private volatile Connection now = Connection.JOINING;
     private Connection due = Connection.JOINING;
     private long dueSinceNanos;
 
@@ -38,7 +38,7 @@ final class ConnectionStates {
      *
      * @param isServing whether there is something of the cluster's to serve
      * @param isLive whether the view is confirmed lately
-     * @param isWell whether this node's disk, if it has one, works, and it is not cut off from the leader
+     * @param isWell whether this node's threads and disk work, and it is not cut off from the leader
      * @param hasOthers whether the cluster has other nodes
      * @param hearsOthers whether one of them was heard lately
      */

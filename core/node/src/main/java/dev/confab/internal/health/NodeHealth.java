@@ -10,6 +10,8 @@ import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.Readiness;
 import dev.confab.internal.raft.Ledger;
+import dev.confab.internal.supervision.Supervisor;
+import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.OtherMembers;
 import dev.confab.internal.voters.VoterLifecycle;
 import dev.confab.runtime.Connection;
@@ -28,6 +30,7 @@ import java.util.stream.Stream;
 public final class NodeHealth implements Steppable {
 
     private final NodeOptions options;
+    private final Supervisor supervisor;
     private final LocalState local;
     private final Gossip gossip;
     private final VoterLifecycle voterLifecycle;
@@ -44,27 +47,20 @@ public final class NodeHealth implements Steppable {
     private final LeaderReachability leader;
 
     public NodeHealth(
-            NodeOptions options,
-            LocalState local,
-            Gossip gossip,
-            VoterLifecycle voterLifecycle,
-            Readiness readiness,
-            ConnectionMonitor connection,
-            SeedContacts contacts,
-            Transport transport,
-            LeaderReachability leader) {
-        this.options = options;
+            NodeContext context, LocalState local, VoterLifecycle voterLifecycle, ConnectionMonitor connection, SeedContacts contacts, LeaderReachability leader) {
+        this.options = context.options();
+        this.supervisor = context.threads().supervisor();
         this.local = local;
-        this.gossip = gossip;
+        this.gossip = context.gossip();
         this.voterLifecycle = voterLifecycle;
-        this.readiness = readiness;
+        this.readiness = context.readiness();
         this.connection = connection;
         this.viewFreshness =
                 new ViewFreshness(local.replica(), ageOfView(), local.view()::isShowingBundle, System::nanoTime);
         this.others = new OtherMembers(options.node());
         this.contacts = contacts;
         this.leader = leader;
-        this.transport = transport;
+        this.transport = context.transport();
         this.certificateProblems = new CertificateProblems(options.node(), transport, this::voting, System::nanoTime);
         this.staleView = new StaleViewProblem(options.isReplaceable(), this::isStale, System::nanoTime);
         this.clusterProblem =
@@ -175,14 +171,25 @@ public final class NodeHealth implements Steppable {
         return leader.problem().isPresent();
     }
 
-    /** How this node stands to its cluster. */
+    /** How this node stands to its cluster. The loop keeps that state, so it counts only while the node works. */
     public Connection connection() {
-        return connection.now();
+        Connection last = connection.now();
+        return last == Connection.READY && isImpaired() ? Connection.DEGRADED : last;
+    }
+
+    /** Whether this node is healing after an {@code Error}, has a stalled thread, or has failed for good. */
+    public boolean isImpaired() {
+        return !supervisor.isWell() || readiness.hasFailed();
+    }
+
+    /** Whether a restart might lose values: this node's ledger is in memory, or its disk fails. */
+    public boolean mayHaveOnlyCopy() {
+        return options.dataDirectory() == null ? voterLifecycle.ledger() != null : isDiskFailing();
     }
 
     /** Whether something went wrong for good. */
     public boolean hasFailed() {
-        return readiness.hasFailed();
+        return readiness.hasFailed() || supervisor.loss().isPresent();
     }
 
     /** Whether the copy on disk, or the log of a voter, could not be written last time. */
@@ -198,6 +205,9 @@ public final class NodeHealth implements Steppable {
     /** On the loop. */
     @Override
     public void onTick() {
+        if (!supervisor.isWell() && !readiness.hasFailed()) {
+            supervisor.loss().ifPresent(readiness::fail);
+        }
         leader.onTick();
         connection.onTick(this::facts);
         staleView.onTick();
@@ -222,7 +232,7 @@ public final class NodeHealth implements Steppable {
 
     private ConnectionStates.Facts facts(boolean hearsOthers) {
         return new ConnectionStates.Facts(
-                readiness.isReady(), isLive(), !isDiskFailing() && !isLeaderUnreachable(), hasOthers(), hearsOthers);
+                readiness.isReady(), isLive(), !isImpaired() && !isDiskFailing() && !isLeaderUnreachable(), hasOthers(), hearsOthers);
     }
 
     private List<PeerId> voting() {

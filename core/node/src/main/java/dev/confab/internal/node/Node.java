@@ -10,6 +10,7 @@ import dev.confab.internal.gossip.transport.ShortLivedThread;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.health.LeaderChanges;
 import dev.confab.internal.health.LeaderReachability;
+import dev.confab.internal.health.Liveness;
 import dev.confab.internal.health.NodeHealth;
 import dev.confab.internal.history.History;
 import dev.confab.internal.history.HistoryDecryptor;
@@ -82,6 +83,7 @@ public final class Node implements AutoCloseable {
     private final Permissions permissions;
     private final ClusterView cluster;
     private final NodeHealth nodeHealth;
+    private final Liveness liveness;
     private final NodeProblems problems;
     private final LeaderChanges leaderChanges;
     private final Surveys surveys;
@@ -120,16 +122,9 @@ public final class Node implements AutoCloseable {
         this.permissions = new Permissions(context, agreement.lifecycle, writing.writer, network.tokenVerifier);
         this.cluster = new ClusterView(
                 network.gossip, network.route, agreement.lifecycle, network.peerWatches, network.peerProgress);
-        this.nodeHealth = new NodeHealth(
-                options,
-                local,
-                network.gossip,
-                agreement.lifecycle,
-                readiness,
-                network.connection,
-                network.contacts,
-                network.transport,
+        this.nodeHealth = new NodeHealth(context, local, agreement.lifecycle, network.connection, network.contacts,
                 new LeaderReachability(name, new LeaderContact(context, cluster, writing.writer), System::nanoTime));
+        this.liveness = new Liveness(threads.supervisor(), nodeHealth::mayHaveOnlyCopy, random, System::nanoTime);
         this.problems = new NodeProblems(
                 context, local, agreement.lifecycle, rollouts, permissions, nodeHealth, agreement.backups);
         this.leaderChanges = new LeaderChanges(network.route::leader);
@@ -253,6 +248,14 @@ public final class Node implements AutoCloseable {
     /** How this node stands to its cluster, and how old what it shows is. */
     public NodeHealth nodeHealth() {
         return nodeHealth;
+    }
+
+    public Liveness liveness() {
+        return liveness;
+    }
+
+    public NodeThreads threads() {
+        return threads;
     }
 
     /** The name that all nodes of the cluster are started with. */

@@ -22,7 +22,7 @@ record NodeProblems(
         NodeHealth health,
         NodeBackups backups) {
 
-    /** A permanent failure, a rejection by peers, a missing vote, the disk, a blocked callback or a rollout; and sealed values and backups. */
+    /** A permanent failure, a rejection by peers, a shortage or stall, a missing vote, the disk, a blocked callback or a rollout; and sealed values and backups. */
     Optional<String> ofThisNode() {
         return withLasting(failure());
     }
@@ -30,6 +30,7 @@ record NodeProblems(
     private Optional<String> failure() {
         return context.readiness()
                 .failure()
+                .or(context.threads().supervisor()::problem)
                 .or(voting::notice)
                 .or(voting::missingVote)
                 .or(local::failure)

@@ -107,7 +107,7 @@ final class Shutdown {
             ending.apply(left(stage)).get(left(stage).toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // what follows is begun, and not waited for either
-        } catch (ExecutionException | TimeoutException | RuntimeException e) {
+        } catch (ExecutionException | TimeoutException | RuntimeException | OutOfMemoryError e) {
             log.debug("[{}] {} did not come to its end", node, stage, e);
         }
         if (stage.compareTo(Stage.BACKUP) <= 0) {

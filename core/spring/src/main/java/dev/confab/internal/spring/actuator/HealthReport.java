@@ -2,6 +2,7 @@ package dev.confab.internal.spring.actuator;
 
 import dev.confab.Confab;
 import dev.confab.Status;
+import dev.confab.internal.node.NodeAccess;
 import dev.confab.runtime.Connection;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
@@ -9,7 +10,7 @@ import java.util.Map;
 
 /**
  * What the health endpoint is told of a node. It is up while it serves values, however old they are: to restart a process because the
- * cluster has no quorum would help nobody, and cost a voter.
+ * cluster has no quorum would help nobody, and cost a voter. It is down if {@code /live} fails.
  *
  * @param details how the node stands to its cluster, without values
  */
@@ -28,6 +29,7 @@ public record HealthReport(boolean isUp, Map<String, Object> details) {
         status.leader().ifPresent(leader -> details.put("leader", leader));
         status.problem().ifPresent(problem -> details.put("problem", problem));
         boolean isServing = status.isReady() || confab.isServingBundle();
-        return new HealthReport(isServing && status.connection() != Connection.CLOSED, details);
+        boolean isLive = NodeAccess.CONFAB.get().node(confab).liveness().failure().isEmpty();
+        return new HealthReport(isServing && isLive && status.connection() != Connection.CLOSED, details);
     }
 }
