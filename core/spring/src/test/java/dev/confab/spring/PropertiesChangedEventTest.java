@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Value;
@@ -32,9 +33,13 @@ final class PropertiesChangedEventTest {
 
     @ConfigurationProperties("pool")
     static class Pool {
+        final AtomicInteger shortages = new AtomicInteger();
         volatile int maxSize;
 
         public void setMaxSize(int maxSize) {
+            if (shortages.getAndDecrement() > 0) {
+                throw new OutOfMemoryError("Java heap space");
+            }
             this.maxSize = maxSize;
         }
     }
@@ -86,6 +91,15 @@ final class PropertiesChangedEventTest {
 
             assertThat(next()).isEqualTo(new Seen(Set.of("pool.maxSize"), true, size));
         }
+    }
+
+    @Test
+    void shouldFollowABeanThatRanOutOfMemoryAtFirst() throws InterruptedException {
+        beans.pool.shortages.set(2);
+
+        write(context, Map.of("pool.maxSize", "5"));
+
+        assertThat(next()).isEqualTo(new Seen(Set.of("pool.maxSize"), true, 5));
     }
 
     @Test

@@ -47,13 +47,14 @@ public final class FileSource implements AutoCloseable {
     private final SerialExecutor serialExecutor;
     private final FilePublisher filePublisher;
     private final Object lock = new Object();
-    private SerialExecutor.@Nullable Timer timer; // of its executor
+    private long dueNanos; // of its executor
     private @Nullable CompletableFuture<SourceStatus> asked;
     private @Nullable CompletableFuture<SourceStatus> served;
 
     private FileSource(FileSourceOptions options, PublicationTarget target) {
         this.name = options.values.name();
         this.target = target;
+        this.dueNanos = target.nanoTime();
         this.filePublisher = new FilePublisher(options, target, this::wake);
         this.serialExecutor = SerialExecutor.start(
                 task -> {
@@ -66,7 +67,7 @@ public final class FileSource implements AutoCloseable {
 
     private static FileSource start(FileSourceOptions options, PublicationTarget target) {
         FileSource source = new FileSource(options, target);
-        source.wake();
+        source.serialExecutor.pace(source::stepIfDue);
         return source;
     }
 
@@ -136,27 +137,22 @@ public final class FileSource implements AutoCloseable {
     }
 
     private void wake() {
-        serialExecutor.execute(this::run);
+        serialExecutor.nudge();
     }
 
-    private void run() {
-        try {
-            step();
-        } finally {
-            planNext();
-        }
-    }
-
-    private void planNext() {
-        if (timer != null) {
-            timer.cancel();
+    /** Needs no timer, which a shortage of memory could lose. */
+    private long stepIfDue(boolean isWoken) {
+        if (isWoken || target.nanoTime() - dueNanos >= 0) {
+            try {
+                step();
+            } finally {
+                dueNanos = target.nanoTime() + filePublisher.pauseNanos();
+            }
         }
         if (filePublisher.isClosed()) {
-            serialExecutor.end();
-            endAsked();
-        } else {
-            timer = serialExecutor.schedule(filePublisher.pauseNanos(), this::run);
+            stop();
         }
+        return dueNanos - target.nanoTime();
     }
 
     private void step() {

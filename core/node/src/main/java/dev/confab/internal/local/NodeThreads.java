@@ -65,7 +65,7 @@ public final class NodeThreads {
         this.checks = pool("checks", 1).whileUsed();
         this.unsealing = pool("unseal", 1).whileUsed();
         this.backups = pool("backups", 2).whileUsed();
-        this.callbacks = new CallbackThreads(node.name(), loop::schedule, System::nanoTime);
+        this.callbacks = new CallbackThreads(node.name(), this::alarm, System::nanoTime, supervisor);
         this.futures = callbacks.queue("futures", "what depends on a future", 1);
         this.nestedFutures = callbacks.queue("futures", "what depends on a future", 1);
         this.listeners = callbacks.queue("listeners", "a listener", LISTENER_THREADS);
@@ -141,7 +141,18 @@ public final class NodeThreads {
 
     /** Listeners run here, unless they bring an executor. What is given after the end is dropped. */
     public Executor listeners() {
-        return listeners::offer;
+        return retrying(listeners::offer);
+    }
+
+    /** See {@link CallbackThreads#retrying}. */
+    public Executor retrying(Executor executor) {
+        return callbacks.retrying(executor);
+    }
+
+    private void alarm(long delayNanos, Runnable task) {
+        if (!isLoopStalled() || !checks.offer(task, Duration.ofNanos(delayNanos))) {
+            loop.schedule(delayNanos, task);
+        }
     }
 
     /**

@@ -14,6 +14,7 @@ import dev.confab.model.VersionedValue;
 import dev.confab.sealing.SealedException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
 /**
@@ -22,6 +23,7 @@ import java.util.function.BiConsumer;
  */
 public final class ReadPath implements Steppable {
 
+    private final NodeThreads threads;
     private final StableView stable;
     private final CandidateOverlay overlay;
     private final LayeredViews views;
@@ -30,6 +32,7 @@ public final class ReadPath implements Steppable {
     private final BeanContainers beans = new BeanContainers();
 
     public ReadPath(String node, LocalState local, NodeThreads threads) {
+        this.threads = threads;
         this.stable = local.view();
 
         Replica replica = local.replica();
@@ -42,7 +45,7 @@ public final class ReadPath implements Steppable {
                 node,
                 views,
                 revision -> replica.commit(revision).map(RecentCommit::commit),
-                threads.settings(),
+                threads.retrying(threads.settings()),
                 threads.listeners(),
                 System::nanoTime);
         this.watches = WatchHub.over(
@@ -101,6 +104,10 @@ public final class ReadPath implements Steppable {
 
     public WatchHub watches() {
         return watches;
+    }
+
+    public Executor retrying(Executor executor) {
+        return threads.retrying(executor);
     }
 
     public BeanContainers beans() {

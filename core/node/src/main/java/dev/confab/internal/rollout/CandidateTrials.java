@@ -74,7 +74,7 @@ final class CandidateTrials implements CandidateFaults {
     private void follow(Executor disk, long nowNanos) {
         List<RolloutRecord> rollouts = own.in(host.overlay().state());
         if (!rollouts.equals(seenRollouts)) {
-            seenRollouts = rollouts;
+            seenRollouts = null; // until all of this is done
             Map<String, RolloutRecord> included =
                     rollouts.stream().collect(Collectors.toMap(RolloutRecord::id, rollout -> rollout));
             List.copyOf(trials.keySet()).stream()
@@ -84,6 +84,7 @@ final class CandidateTrials implements CandidateFaults {
                     .filter(rollout -> !trials.containsKey(rollout.id()))
                     .forEach(rollout -> begin(rollout, nowNanos));
             save(disk, nowNanos);
+            seenRollouts = rollouts;
         }
         if (!taken.isDone() && (isPrepared() || nowNanos - takeDeadlineNanos >= 0)) {
             trials.forEach((id, trial) -> takeIfWaiting(id, trial, nowNanos));
@@ -100,7 +101,6 @@ final class CandidateTrials implements CandidateFaults {
     private void begin(RolloutRecord rollout, long nowNanos) {
         String id = rollout.id();
         Trial trial = new Trial(file.get(id), rollout.plan(), checks.baseline(nowNanos));
-        trials.put(id, trial);
         nextStepNanos = nowNanos;
         if (trial.phase() == Trial.Phase.GIVEN_UP) {
             log.warn("[{}] {}", own.node(), givenUp(id, trial));
@@ -108,13 +108,14 @@ final class CandidateTrials implements CandidateFaults {
             taken = new CompletableFuture<>();
             takeDeadlineNanos = nowNanos + PREPARE_NANOS_MAX;
         }
+        trials.put(id, trial);
     }
 
     /** After a recovery the rollout may be at an earlier step, and still open. */
     private void end(String id) {
-        trials.remove(id);
         file.set(id, LastRun.WELL);
         host.overlay().giveUp(id);
+        trials.remove(id);
     }
 
     private void takeIfWaiting(String id, Trial trial, long nowNanos) {
@@ -128,8 +129,10 @@ final class CandidateTrials implements CandidateFaults {
             log.warn("[{}] {}", own.node(), givenUp(id, trial));
         } else {
             log.info("[{}] takes the candidates of rollout {}", own.node(), id);
+            if (!isOverlaid(id)) {
+                host.overlay().take(id);
+            }
             trial.take(host.overlay().state().revision(), nowNanos);
-            host.overlay().take(id);
         }
     }
 
@@ -141,9 +144,16 @@ final class CandidateTrials implements CandidateFaults {
                 find(each.rollout()).ifPresent(trial -> trial.onServed(servedStep(each), nowNanos));
             }
             checks.run(nowNanos);
-            trials.forEach((id, trial) -> step(id, trial, nowNanos));
+            trials.values().stream()
+                    .filter(Trial::isShown)
+                    .forEach(trial -> trial.step(host.hasTold(), host.isStarted().getAsBoolean(), checks, nowNanos));
             save(host.disk(), nowNanos);
         }
+        trials.forEach(this::giveUpIfDue);
+    }
+
+    private boolean isOverlaid(String id) {
+        return host.overlay().state().candidates().stream().anyMatch(each -> id.equals(each.rollout()));
     }
 
     /** A sealed candidate can have the plaintext of the stable value. If all do, no request can tell, and none is waited for. */
@@ -169,12 +179,8 @@ final class CandidateTrials implements CandidateFaults {
         return !trials.isEmpty() && trials.values().stream().anyMatch(Trial::isShown);
     }
 
-    private void step(String id, Trial trial, long nowNanos) {
-        if (!trial.isShown()) {
-            return;
-        }
-        trial.step(host.hasTold(), host.isStarted().getAsBoolean(), checks, nowNanos);
-        if (!trial.isShown()) {
+    private void giveUpIfDue(String id, Trial trial) {
+        if (trial.phase() == Trial.Phase.GIVEN_UP && isOverlaid(id)) {
             log.warn("[{}] {}", own.node(), givenUp(id, trial));
             host.overlay().giveUp(id);
         }

@@ -1,5 +1,7 @@
 package dev.confab.internal.rollout;
 
+import dev.confab.internal.concurrent.CoalescingTask;
+import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.seal.WithheldException;
 import dev.confab.internal.state.NameRules;
 import dev.confab.internal.text.Log;
@@ -43,6 +45,8 @@ final class HealthChecks {
         private final HealthCheck code;
         private @Nullable Run running;
         private @Nullable Run finished;
+        private volatile boolean isCalled; // written by its thread; false while it waits for one, or for a retry
+        private long waitedUntilNanos;
 
         Check(String name, HealthCheck code) {
             this.name = name;
@@ -54,7 +58,7 @@ final class HealthChecks {
         }
 
         Optional<String> faultSince(long sinceNanos, long nowNanos) {
-            if (running != null && nowNanos - running.beganNanos() > RUN_MAX.toNanos()) {
+            if (running != null && nowNanos - waitedUntilNanos > RUN_MAX.toNanos()) {
                 return Optional.of("check " + name + " did not return within " + Wording.duration(RUN_MAX));
             }
             return finished != null && finished.beganNanos() - sinceNanos >= 0
@@ -86,18 +90,28 @@ final class HealthChecks {
 
     private Run run(Check check, long nowNanos) {
         if (check.running == null || check.running.fault().isDone()) {
+            Run next = new Run(nowNanos, new CompletableFuture<>());
+            CompletableFuture<Optional<String>> fault = next.fault();
+            new CoalescingTask(executor, null, () -> fault.complete(call(check)), rejection -> {}).ask();
             check.finished = check.running;
-            check.running = new Run(nowNanos, CompletableFuture.supplyAsync(() -> call(check), executor));
+            check.running = next;
+            check.waitedUntilNanos = nowNanos;
+        } else if (!check.isCalled) {
+            check.waitedUntilNanos = nowNanos;
         }
         return check.running;
     }
 
     private Optional<String> call(Check check) {
         try {
+            check.isCalled = true;
             return check.code.isHealthy() ? Optional.empty() : Optional.of("check " + check.name + " failed");
         } catch (Throwable e) { // code of the application may throw anything
+            Retry.rethrowShortage(e);
             log.warn("check {} threw", check.name, hasSecrets ? WithheldException.of(e) : e);
             return Optional.of("check " + check.name + " threw " + e.getClass().getName());
+        } finally {
+            check.isCalled = false;
         }
     }
 

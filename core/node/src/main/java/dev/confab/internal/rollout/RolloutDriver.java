@@ -61,6 +61,9 @@ public final class RolloutDriver implements Steppable {
 
     private static final Duration PROPOSAL_MAX = Duration.ofSeconds(5);
 
+    /** A round that is so much overdue has lost a future to an {@code Error}. */
+    private static final Duration OVERDUE_MAX = Duration.ofSeconds(15);
+
     private final NodeContext context;
     private final VoterProtocol voters;
     private final Survey survey;
@@ -69,6 +72,7 @@ public final class RolloutDriver implements Steppable {
     private final Map<String, RolloutJudge> judges = new LinkedHashMap<>();
     private final Set<PeerId> leftSinceRound = new HashSet<>();
     private CompletableFuture<?> round = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Reports> answers = new CompletableFuture<>();
     private long seenRevision;
     private long nextRoundNanos;
 
@@ -104,8 +108,10 @@ public final class RolloutDriver implements Steppable {
 
     @Override
     public long nanosUntilDue() {
-        if (voters.ledger() == null || !Rollouts.isAnyOpen(context.replica().state()) || !round.isDone()) {
+        if (voters.ledger() == null || !Rollouts.isAnyOpen(context.replica().state())) {
             return NEVER;
+        } else if (!round.isDone()) {
+            return nextRoundNanos + context.options().timeoutScale().apply(OVERDUE_MAX).toNanos() - nanoTime.getAsLong();
         }
         return revisionOfRollouts() == seenRevision ? nextRoundNanos - nanoTime.getAsLong() : 0;
     }
@@ -128,6 +134,8 @@ public final class RolloutDriver implements Steppable {
     }
 
     private void beginRound(long term) {
+        answers.cancel(false); // late ones must not count for this round
+        round.cancel(false);
         long now = nanoTime.getAsLong();
         seenRevision = revisionOfRollouts();
         nextRoundNanos = now + ROUND_NANOS;
@@ -151,7 +159,8 @@ public final class RolloutDriver implements Steppable {
                 .filter(node -> judges.values().stream().anyMatch(judge -> isNeeded.test(judge, node.member())))
                 .toList();
         nextRoundNanos = nanoTime.getAsLong() + Math.max(ROUND_NANOS, asked.size() * NANOS_PER_NODE);
-        return Reports.ask(survey, asked);
+        answers = Reports.ask(survey, asked);
+        return answers;
     }
 
     private void identify() {

@@ -31,6 +31,7 @@ final class TrialsFile {
     private final Map<String, LastRun> lastRuns = new LinkedHashMap<>();
     private @Nullable Path file;
     private boolean isDirty;
+    private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
 
     /** Reads it; blocks on the disk. Without a directory nothing is kept. */
     TrialsFile(@Nullable Path directory) {
@@ -85,14 +86,15 @@ final class TrialsFile {
     /** Writes what has changed, on that executor. The future completes also if the disk fails: the leader still guards the rollout. */
     CompletableFuture<Void> save(Executor disk) {
         Path to = file;
-        if (to == null || !isDirty) {
+        if (to == null || !(isDirty || written.isCompletedExceptionally())) {
             return CompletableFuture.completedFuture(null);
         }
-        isDirty = false;
         StringBuilder text = new StringBuilder(HEADER + FORMAT + "\n");
         lastRuns.forEach((id, lastRun) ->
                 text.append(id).append(' ').append(lastRun.name()).append('\n'));
-        return CompletableFuture.runAsync(() -> write(to, text.toString()), disk);
+        written = CompletableFuture.runAsync(() -> write(to, text.toString()), disk);
+        isDirty = false;
+        return written;
     }
 
     private static void write(Path to, String text) {

@@ -37,11 +37,11 @@ public final class ApplicationCalls {
                     "nothing was done: "
                             + threads.blocked().orElse("code of the application blocks the node's threads")));
         }
-        return ResultFuture.of(call.get(), task -> {
+        return ResultFuture.of(call.get(), threads.retrying(task -> {
             if (!dependents.offer(task)) {
                 task.run(); // after the end, for none may hang
             }
-        });
+        }));
     }
 
     /** Where steps of a write that take their time go on. */

@@ -55,6 +55,7 @@ final class CandidateTrialsTest {
     private boolean hasTold = true;
     private boolean isStarted = true;
     private boolean isHealthy;
+    private Runnable duringCheck = () -> {};
     private Audience audience = Audience.nodes();
 
     @Test
@@ -124,16 +125,49 @@ final class CandidateTrialsTest {
     @Test
     void shouldCountOnlyTimeThatTheChecksCovered() {
         start();
+        checks.add("db", () -> {
+            duringCheck.run();
+            return true;
+        });
+        run(5);
+
+        duringCheck = () -> {
+            for (int i = 0; i < 11; i++) {
+                assertThat(trial().fault()).isEmpty();
+                trials.onTick(now += SECOND);
+            }
+        };
+        checkThreads.runAll();
+
+        assertThat(finding().wellNanos()).isEqualTo(3 * SECOND);
+        assertThat(trial().fault()).isEqualTo("check db did not return within 10s");
+    }
+
+    @Test
+    void shouldNotBlameACheckThatGetsNoThread() {
+        start();
         checks.add("db", () -> true);
         run(5);
 
-        for (int i = 0; i < 11; i++) {
-            assertThat(trial().fault()).isEmpty();
+        for (int i = 0; i < 30; i++) {
             trials.onTick(now += SECOND);
         }
 
         assertThat(finding().wellNanos()).isEqualTo(3 * SECOND);
-        assertThat(trial().fault()).isEqualTo("check db did not return within 10s");
+        assertThat(trial().fault()).isEmpty();
+    }
+
+    @Test
+    void shouldMakeUpForAStepThatWasCutShort() {
+        create();
+        disk.isRefusing = true;
+        assertThatThrownBy(() -> trials.onTick(now)).hasMessage("refused on purpose");
+
+        disk.isRefusing = false;
+        run(2);
+
+        assertThat(hasCandidate()).isTrue();
+        assertThat(directory.resolve("trials")).hasContent("confab trials 1\nr2 DIED\n");
     }
 
     @Test

@@ -1,9 +1,9 @@
 package dev.confab.internal.concurrent;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +29,9 @@ public final class CallbackQueue {
     private final String threadName;
     private final String subject;
     private final int width;
-    private final Deque<Runnable> waiting = new ArrayDeque<>();
+    private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>(); // a deque that fails to grow is corrupt
     private final List<Worker> working = new ArrayList<>();
-    private final List<Worker> blocked = new ArrayList<>();
+    private final List<Worker> blocked = new ArrayList<>(BLOCKED_MAX);
     private boolean isEnded;
 
     CallbackQueue(CallbackThreads pool, String threadName, String subject, int width) {
@@ -43,19 +43,13 @@ public final class CallbackQueue {
 
     /** Runs a task behind those that wait already. Returns whether it will: after the end none is taken. */
     public boolean offer(Runnable task) {
-        Worker worker;
         synchronized (this) {
             if (isEnded) {
                 return false;
             }
             waiting.add(task);
-            worker = workerIfFree();
         }
-        if (worker == null) {
-            pool.lookAt(pool.now() + PATIENCE_NANOS);
-        } else {
-            start(worker);
-        }
+        pool.lookAt(startWorker());
         return true;
     }
 
@@ -90,19 +84,14 @@ public final class CallbackQueue {
 
     /** Replaces a worker that holds up others; returns when to look again. */
     long look(long now) {
-        Worker spare;
-        long next;
         synchronized (this) {
-            if (!waiting.isEmpty() && blocked.size() < BLOCKED_MAX && isHeldUp(now)) {
+            if (waiting.isEmpty()) {
+                return nextOverdue(now);
+            } else if (blocked.size() < BLOCKED_MAX && isHeldUp(now)) {
                 blocked.add(working.remove(0));
             }
-            spare = waiting.isEmpty() ? null : workerIfFree();
-            next = waiting.isEmpty() ? nextOverdue(now) : now + patience();
         }
-        if (spare != null) {
-            start(spare);
-        }
-        return next;
+        return startWorker() == CallbackThreads.NEVER ? CallbackThreads.NEVER : now + patience();
     }
 
     /** The tasks that do not return. */
@@ -126,7 +115,7 @@ public final class CallbackQueue {
         return working.size() == width && working.stream().allMatch(worker -> now - worker.sinceNanos >= patience());
     }
 
-    private long patience() {
+    private synchronized long patience() {
         return blocked.size() < BLOCKED_MAX ? PATIENCE_NANOS / (1 + blocked.size()) : PATIENCE_NANOS;
     }
 
@@ -134,8 +123,8 @@ public final class CallbackQueue {
         return Stream.concat(working.stream(), blocked.stream());
     }
 
-    private @Nullable Worker workerIfFree() {
-        if (working.size() >= width) {
+    private synchronized @Nullable Worker workerIfFree() {
+        if (working.size() >= width || waiting.isEmpty()) {
             return null;
         }
         Worker worker = new Worker();
@@ -143,17 +132,25 @@ public final class CallbackQueue {
         return worker;
     }
 
-    private void start(Worker worker) {
+    /** Starts one if there is room; returns when to look again. After a failure the supervisor does, with back-off. */
+    private long startWorker() {
+        Worker worker = null;
         try {
-            pool.threads().execute(worker);
-            pool.lookAt(pool.now() + OVERDUE_ALONE_NANOS);
-        } catch (RuntimeException | Error e) { // the machine has no thread to give: the next look tries again
-            synchronized (this) {
-                working.remove(worker);
+            worker = workerIfFree();
+            if (worker != null) {
+                pool.threads().execute(worker);
             }
+            return pool.now() + (worker == null ? PATIENCE_NANOS : OVERDUE_ALONE_NANOS);
+        } catch (RuntimeException | Error e) {
+            remove(worker);
             pool.failed(e);
-            pool.lookAt(pool.now() + PATIENCE_NANOS);
+            return CallbackThreads.NEVER;
         }
+    }
+
+    private synchronized void remove(@Nullable Worker worker) {
+        working.remove(worker);
+        blocked.remove(worker);
     }
 
     private synchronized @Nullable Runnable next(Worker worker) {
@@ -161,8 +158,7 @@ public final class CallbackQueue {
         worker.sinceNanos = pool.now();
         worker.thread = Thread.currentThread();
         if (task == null) {
-            working.remove(worker);
-            blocked.remove(worker);
+            remove(worker);
         }
         return task;
     }
@@ -175,17 +171,19 @@ public final class CallbackQueue {
 
         @Override
         public void run() {
-            Thread own = Thread.currentThread();
-            if (!own.getName().equals(threadName)) {
-                own.setName(threadName);
-            }
-            for (Runnable task = next(this); task != null; task = next(this)) {
-                try {
-                    task.run();
-                } catch (Throwable e) { // code of the application may throw anything
-                    pool.failed(e);
+            try {
+                Thread own = Thread.currentThread();
+                if (!own.getName().equals(threadName)) {
+                    own.setName(threadName);
                 }
-                Thread.interrupted(); // is not meant for the next
+                for (Runnable task = next(this); task != null; task = next(this)) {
+                    task.run();
+                    Thread.interrupted(); // is not meant for the next
+                }
+            } catch (Throwable e) { // not of the application's code: tasks catch that
+                remove(this);
+                pool.failed(e);
+                pool.lookAt(pool.now() + PATIENCE_NANOS);
             }
         }
     }

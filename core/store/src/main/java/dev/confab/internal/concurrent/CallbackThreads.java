@@ -1,6 +1,9 @@
 package dev.confab.internal.concurrent;
 
+import dev.confab.internal.supervision.Supervisor;
+import dev.confab.internal.supervision.Vitals;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.Shortage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The threads of a node on which code of the application runs: dependents of futures, listeners, decoders. Each kind has a {@link
@@ -26,6 +30,7 @@ public final class CallbackThreads {
     private static final Log log = Log.of(CallbackThreads.class);
     private static final long IDLE_SECONDS = 30;
     private static final long WARNING_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long ALARM_LATE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int NAMED_MAX = 3;
 
     private final String node;
@@ -35,8 +40,17 @@ public final class CallbackThreads {
     private final ThreadPoolExecutor threads;
     private final List<CallbackQueue> queues = new CopyOnWriteArrayList<>();
     private final AtomicLong nextLook = new AtomicLong(NEVER);
-    private Set<BlockedCallback> warned = Set.of(); // this and the next confined to the alarm's thread
-    private long quietUntil;
+    private final Vitals vitals;
+    private volatile Set<BlockedCallback> warned = Set.of();
+    private volatile long quietUntil;
+    private @Nullable Retry retries; // the head of a list; guarded by this
+
+    record Retrying(CallbackThreads threads, Executor executor) implements Executor {
+        @Override
+        public void execute(Runnable task) {
+            executor.execute(task);
+        }
+    }
 
     /** Runs a task once, after a delay, on a thread that code of the application cannot block. */
     public interface Alarm {
@@ -44,7 +58,8 @@ public final class CallbackThreads {
     }
 
     /** @param node for the log and the names of threads */
-    public CallbackThreads(String node, Alarm alarm, LongSupplier nanoTime) {
+    public CallbackThreads(String node, Alarm alarm, LongSupplier nanoTime, Supervisor supervisor) {
+        this.vitals = supervisor.watch("the threads for callbacks");
         this.node = node;
         this.alarm = alarm;
         this.nanoTime = nanoTime;
@@ -56,6 +71,12 @@ public final class CallbackThreads {
                 TimeUnit.SECONDS,
                 new SynchronousQueue<>(),
                 DetachedThreads.factory(CallbackThread::new));
+        supervisor.addRepair(this::look);
+    }
+
+    /** Wraps an executor so that each {@link CoalescingTask} and {@link ResultFuture} on it gets a working {@link Retry}. */
+    public Executor retrying(Executor executor) {
+        return new Retrying(this, executor);
     }
 
     /** Whether the caller is code of the application that a node called. */
@@ -76,9 +97,12 @@ public final class CallbackThreads {
         return queue;
     }
 
-    /** What an operator should know: which code of the application does not return. Empty when all did. */
+    /** What an operator should know: which code of the application does not return, or has not got a change. */
     public Optional<String> problem() {
-        return describe(overdue());
+        return describe(overdue()).or(() -> Optional.ofNullable(pendingRetries())
+                .map(retry -> retry.cause)
+                .map(cause -> "a listener, setting or bean has not got the last change, and is retried: "
+                        + Shortage.textOr(cause, "its executor threw " + cause + "; give that more room")));
     }
 
     /**
@@ -87,16 +111,21 @@ public final class CallbackThreads {
      * @return whether all have ended
      */
     public boolean end(long untilNanos) {
-        queues.forEach(CallbackQueue::end);
-        while (queues.stream().anyMatch(CallbackQueue::isBusy)) {
-            if (untilNanos - nanoTime.getAsLong() <= 0 || !sleep()) {
-                threads.execute(this::endLate);
-                return false;
+        try {
+            queues.forEach(CallbackQueue::end);
+            while (queues.stream().anyMatch(CallbackQueue::isBusy)) {
+                if (untilNanos - nanoTime.getAsLong() <= 0 || !sleep()) {
+                    threads.execute(this::endLate);
+                    return false;
+                }
+                queues.forEach(queue -> queue.look(now())); // the alarm may have ended before
             }
-            queues.forEach(queue -> queue.look(now())); // the alarm may have ended before
+            threads.shutdown();
+            return true;
+        } catch (RuntimeException | Error e) { // idle threads end by themselves
+            failed(e);
+            return false;
         }
-        threads.shutdown();
-        return true;
     }
 
     /** Nobody waits for the end any more, but what is behind a blocked task must run: somebody may wait for that. */
@@ -126,31 +155,66 @@ public final class CallbackThreads {
         return threads;
     }
 
-    /** Has all queues looked at by then. */
+    /** Has all queues and retries looked at by then, or else by the supervisor's repair. Never throws. */
     void lookAt(long at) {
-        if (at < nextLook.getAndAccumulate(at, Math::min)) {
-            alarm.after(Math.max(0, at - now()), () -> {
-                if (nextLook.compareAndSet(at, NEVER)) { // else another look came first, and planned the next
-                    look();
-                }
-            });
+        try {
+            long now = now();
+            long planned = nextLook.get();
+            if (planned < now - ALARM_LATE_NANOS) { // the alarm's thread is stalled
+                nextLook.compareAndSet(planned, NEVER);
+            }
+            if (at < nextLook.getAndAccumulate(at, Math::min)) {
+                alarm.after(Math.max(0, at - now), () -> {
+                    if (nextLook.get() == at) { // else another look came first, and planned the next
+                        look();
+                    }
+                });
+            }
+        } catch (RuntimeException | Error e) {
+            failed(e);
         }
     }
 
     void failed(Throwable cause) {
-        log.error("[{}] a task failed, the node goes on; please report this", node, cause);
+        vitals.failed(cause);
+    }
+
+    synchronized void retryAt(long at, Retry retry) {
+        if (!retry.isListed) {
+            retry.isListed = true;
+            retry.next = retries;
+            retries = retry;
+        }
+        lookAt(at);
+    }
+
+    /** Unlinks those that have ended, and returns the first of the others. */
+    private synchronized @Nullable Retry pendingRetries() {
+        Retry previous = null;
+        for (Retry each = retries; each != null; each = each.next) {
+            each.isListed = each.cause != null;
+            if (each.isListed) {
+                previous = each;
+            } else if (previous == null) {
+                retries = each.next;
+            } else {
+                previous.next = each.next;
+            }
+        }
+        return retries;
     }
 
     private void look() {
+        nextLook.set(NEVER);
         long now = now();
         long next = NEVER;
         for (CallbackQueue queue : queues) {
             next = Math.min(next, queue.look(now));
         }
-        next = Math.min(next, warn(now));
-        if (next != NEVER) {
-            lookAt(next);
+        for (Retry each = pendingRetries(); each != null; each = each.next) {
+            next = Math.min(next, each.restartIfDue(now));
         }
+        lookAt(Math.min(next, warn(now)));
     }
 
     /** Warns of those that were not among the last ones, all together; returns when to look again. */
@@ -189,10 +253,11 @@ public final class CallbackThreads {
     }
 
     /** Inherits nothing of the thread that happens to need it first. */
-    private static final class CallbackThread extends Thread {
+    private final class CallbackThread extends Thread {
 
         private CallbackThread(Runnable task) {
             super(null, task, "confab-callback", 0, false);
+            setUncaughtExceptionHandler((dead, cause) -> failed(cause));
         }
     }
 }

@@ -15,15 +15,14 @@ public final class InFlight {
     @SuppressWarnings("FutureReturnValueIgnored") // the caller gets the failure, without a wrapper
     public <T> CompletableFuture<T> run(Supplier<CompletableFuture<T>> operation, Supplier<RuntimeException> refusal) {
         count.incrementAndGet(); // before isDraining is read: drain() does it the other way round
-        CompletableFuture<T> result;
         try {
-            result = isDraining ? CompletableFuture.failedFuture(refusal.get()) : operation.get();
+            CompletableFuture<T> result = isDraining ? CompletableFuture.failedFuture(refusal.get()) : operation.get();
+            result.whenComplete((value, failure) -> onEnded());
+            return result;
         } catch (RuntimeException | Error e) {
             onEnded();
             throw e;
         }
-        result.whenComplete((value, failure) -> onEnded());
-        return result;
     }
 
     /** Refuses further operations, and returns a future that completes when those in flight have ended. */

@@ -19,9 +19,13 @@ public final class ResultFuture<T> extends CompletableFuture<T> {
     private final CompletableFuture<T> result = new CompletableFuture<>();
 
     private final CompletableFuture<T> work;
+    private final Executor dependents;
+    private final Retry retry;
 
-    private ResultFuture(CompletableFuture<T> work) {
+    private ResultFuture(CompletableFuture<T> work, Executor dependents) {
         this.work = work;
+        this.dependents = dependents;
+        this.retry = new Retry(dependents, () -> work.whenComplete(this::settle));
     }
 
     /**
@@ -33,23 +37,30 @@ public final class ResultFuture<T> extends CompletableFuture<T> {
         if (work.isDone()) {
             return work;
         }
-        ResultFuture<T> future = new ResultFuture<>(work);
-        work.whenComplete((value, failure) -> future.settle(value, failure, dependents));
+        ResultFuture<T> future = new ResultFuture<>(work, dependents);
+        work.whenComplete(future::settle);
         return future;
     }
 
-    private void settle(T value, @Nullable Throwable failure, Executor dependents) {
-        if (failure == null ? result.complete(value) : result.completeExceptionally(failure)) {
-            dependents.execute(() -> publish(value, failure));
+    private void settle(T value, @Nullable Throwable failure) {
+        try {
+            if (failure == null ? result.complete(value) : result.completeExceptionally(failure)) {
+                dependents.execute(() -> publish(value, failure));
+            } else if (retry.cause != null) {
+                result.whenCompleteAsync(this::publish, dependents);
+            }
+        } catch (Error e) {
+            retry.failed(e);
         }
     }
 
     /** Runs what depends on it. */
     private void publish(T value, @Nullable Throwable failure) {
-        if (failure == null) {
-            super.complete(value);
-        } else {
-            super.completeExceptionally(failure);
+        try {
+            retry.end();
+            var unused = failure == null ? super.complete(value) : super.completeExceptionally(failure);
+        } catch (Error e) {
+            retry.failed(e);
         }
     }
 

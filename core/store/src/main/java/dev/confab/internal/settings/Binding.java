@@ -256,8 +256,11 @@ final class Binding<T> extends SettingUpdater<T> {
         progress.begin();
         try {
             for (SettingUpdater<?> resting : waking) {
-                waking.remove(resting);
                 resting.rise();
+                waking.remove(resting);
+            }
+            if (coalescingTask.isRetrying()) {
+                followers().signalListeners();
             }
             if (!isResting()) {
                 followNewest(true);
@@ -337,10 +340,10 @@ final class Binding<T> extends SettingUpdater<T> {
                 warnOfRewrittenSecrets(own.texts());
             }
         }
-        texts = made.isPresent() ? own.texts() : null;
         showIfOther(next.withVariants(
                 resolution.forRequests(),
                 number -> reading(resolution.variant(number)).map(Reading::value)));
+        texts = made.isPresent() ? own.texts() : null;
         if (resolution.refused().isEmpty()) {
             hub.refused().accepted(this);
         } else if (own.unreadable() == null || first.isDone()) { // else its creation throws

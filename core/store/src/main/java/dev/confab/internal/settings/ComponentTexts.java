@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.concurrent.Retry;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -168,6 +169,7 @@ final class ComponentTexts {
         try {
             return maker.get();
         } catch (Throwable e) { // whatever a decoder throws: the node and the other settings go on
+            Retry.rethrowShortage(e);
             fault(key, BindingError.reason(e));
             return null;
         }
@@ -179,6 +181,7 @@ final class ComponentTexts {
         try {
             return maker.get();
         } catch (Throwable e) { // whatever a constructor throws: the node and the other settings go on
+            Retry.rethrowShortage(e);
             fault(key, BindingError.reason(e, texts.firstSecret()));
             return null;
         }

@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.concurrent.Retry;
 import org.jspecify.annotations.Nullable;
 
 /** A text's value, or why it has none; found out by the first that asks, while others wait. Thread-safe. */
@@ -30,6 +31,7 @@ final class DecodedValue<T> {
             try {
                 known = value = type.decode(text);
             } catch (Throwable e) { // whatever a decoder throws: the node and the other settings go on
+                Retry.rethrowShortage(e);
                 refusal = type.refusal(text, e);
                 threw = BindingError.threw(e);
             }

@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.seal.WithheldException;
 import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.settings.Reading;
@@ -18,6 +19,7 @@ final class Derivation<T, R> extends SettingUpdater<R> {
     private final Handle handle;
     private SettingValue<T> from;
     private boolean isRejected;
+    private boolean isCutShort;
 
     /** How the setting that others follow from refers to them. */
     static final class Handle extends SettingUpdater.Handle<Derivation<?, ?>> {
@@ -60,7 +62,10 @@ final class Derivation<T, R> extends SettingUpdater<R> {
                     ofDefault(source, function, e),
                     Origins.ofDefault(from.origin().key()));
             derivation = new Derivation<>(source, function, SettingValue.of(first), from);
-            derivation.reject(e);
+            derivation.isCutShort = e instanceof OutOfMemoryError;
+            if (!derivation.isCutShort) {
+                derivation.reject(e);
+            }
         }
         derivation.showWithVariants(derivation.last());
         return derivation;
@@ -110,7 +115,7 @@ final class Derivation<T, R> extends SettingUpdater<R> {
     void begin() {
         SettingValue<T> used = from;
         source.followers().derivations().add(handle);
-        if (source.current() != used) { // it changed before this setting was registered
+        if (source.current() != used || isCutShort) { // it may have changed before this setting was registered
             binding().followAndWait();
         }
     }
@@ -128,18 +133,22 @@ final class Derivation<T, R> extends SettingUpdater<R> {
         if (next == null || isResting()) {
             return;
         }
-        if (next != from || present() == null) {
+        if (next != from || present() == null || isCutShort) {
             boolean isUnchangedByRollout =
                     !isRejected && next.value() == from.value() && (next.hasCandidates() || from.hasCandidates());
+            isUnchangedByRollout &= !isCutShort;
+            isCutShort = true;
             from = next;
             try {
                 showWithVariants(derived(isUnchangedByRollout ? last().value() : apply(function, next.value()), next));
                 isRejected = false;
                 binding().hub().refused().accepted(this);
             } catch (Throwable e) { // whatever it throws: the others that follow go on
+                Retry.rethrowShortage(e);
                 showWithVariants(lastGood(next.forNode()));
                 reject(e);
             }
+            isCutShort = false;
         }
         followers().updateDerivations();
     }
@@ -155,6 +164,7 @@ final class Derivation<T, R> extends SettingUpdater<R> {
         try {
             return candidate == from.value() ? Optional.empty() : Optional.of(apply(function, candidate));
         } catch (Throwable e) { // such requests get the value of all others
+            Retry.rethrowShortage(e);
             IntStream.range(0, from.forRequests().size())
                     .filter(bit -> (number >> bit & 1) == 1)
                     .forEach(bit -> report(from.forRequests().get(bit), e));

@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.concurrent.Retry;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -65,6 +66,7 @@ final class DottedNames {
             map.names().decode(path.name(parts));
             return true;
         } catch (Throwable e) { // whatever a decoder of the application throws
+            Retry.rethrowShortage(e);
             return false;
         }
     }

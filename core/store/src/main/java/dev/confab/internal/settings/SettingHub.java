@@ -232,8 +232,7 @@ public final class SettingHub implements LayeredViews.Observer {
 
     @Override
     public void onJumped(LayeredView view, LayeredView.Step step) {
-        long from = step.before().state().revision() + 1;
-        changed(bindingIndex.in(view), from, step.after().state().revision());
+        changed(bindingIndex.in(view), 0, step.after().state().revision()); // it may repeat steps that were cut short
     }
 
     /** Whoever waits for the commit that admitted this node waits for them too, and that may be an earlier one. */

@@ -2,6 +2,7 @@ package dev.confab.internal.settings;
 
 import dev.confab.internal.concurrent.CallTotals;
 import dev.confab.internal.concurrent.CoalescingTask;
+import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.replica.CandidateFaults;
 import dev.confab.internal.seal.WithheldException;
 import dev.confab.internal.text.Log;
@@ -68,6 +69,7 @@ final class SettingSubscription<T> implements Subscription {
     @Override
     public void close() {
         isClosed = true;
+        coalescingTask.close();
         updater.forget(this);
     }
 
@@ -77,26 +79,27 @@ final class SettingSubscription<T> implements Subscription {
         }
         SettingValue<T> before = heard;
         SettingValue<T> now = updater.current();
-        heard = now;
         boolean isReordered = before.value() != now.value() && updater.binding().isReordered(now.value());
         if (!isClosed && (isReordered || !SafeEquality.areEqual(before.value(), now.value()))) {
             long start = nanoTime.getAsLong();
             try {
                 listener.onChange(before.value(), now.value());
             } catch (Throwable e) {
+                Retry.rethrowShortage(e);
                 CandidateFaults faults = updater.binding().hub().faults();
                 now.forNode()
                         .forEach(each -> faults.report(
                                 each.rollout(),
                                 "a listener of " + updater + " threw "
                                         + e.getClass().getName()));
-                throw e;
-            } finally {
-                long tookNanos = nanoTime.getAsLong() - start;
-                told = new Told(updater.toString(), now.origin().revision(), Duration.ofNanos(tookNanos));
-                calls.returned(tookNanos);
+                failed(e);
             }
+            heard = now; // what follows may run out of memory
+            long tookNanos = nanoTime.getAsLong() - start;
+            told = new Told(updater.toString(), now.origin().revision(), Duration.ofNanos(tookNanos));
+            calls.returned(tookNanos);
         }
+        heard = now;
     }
 
     private void failed(Throwable cause) {

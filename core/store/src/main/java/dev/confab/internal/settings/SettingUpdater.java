@@ -150,21 +150,17 @@ public abstract class SettingUpdater<T> {
 
     /** Shows another value. In a turn. */
     final void show(SettingValue<T> next) {
-        set(next);
+        SettingAccess.SETTING.get().show(setting, next);
         last = next;
         if (next.forNode().isEmpty()) {
             lastStable = next;
         }
+        followers.signalListeners();
     }
 
     /** The value that stays if no other can be made with those candidates. One whose rollout has ended must not. */
     final SettingValue<T> lastGood(List<Candidates> forNode) {
         return forNode.containsAll(last.forNode()) ? last : lastStable;
-    }
-
-    private void set(SettingValue<T> next) {
-        SettingAccess.SETTING.get().show(setting, next);
-        followers.signalListeners();
     }
 
     /**
@@ -206,7 +202,7 @@ public abstract class SettingUpdater<T> {
         SettingAccess.SETTING.get().show(setting, null);
         if (!followers.isEmpty()) {
             isResting = false;
-            set(last);
+            show(last);
         } else {
             binding().hub().kept().remove(handle());
         }

@@ -5,6 +5,7 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.Seals;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.Shortage;
 import dev.confab.model.ClosedException;
 import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.LimitExceededException;
@@ -76,13 +77,9 @@ public final class FilePublisher {
 
     private Set<String> followed = Set.of();
     private @Nullable Publication underWay;
-    private volatile @Nullable Answer answer;
-    private volatile CompletableFuture<?> written = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<Outcome> written = CompletableFuture.completedFuture(null);
     private volatile boolean isClosed;
     private volatile SourceStatus status;
-
-    private record Answer(
-            @Nullable Outcome outcome, @Nullable Throwable failure) {}
 
     private record LookFailure(Kind kind, String message, long sinceNanos, boolean isReported) {}
 
@@ -113,6 +110,10 @@ public final class FilePublisher {
             isAsked = false;
             isOpen &= e.kind() == Kind.UNREADABLE;
             reports.report(e.kind(), e.getMessage());
+        } catch (OutOfMemoryError e) { // the next step reads and decides again
+            hasRead = false;
+            isOpen = true;
+            throw e;
         }
         status = statusNow();
     }
@@ -156,7 +157,7 @@ public final class FilePublisher {
 
     /** Completes when the last write that was handed out is answered, in whatever way. Thread-safe. */
     public CompletableFuture<?> written() {
-        return written;
+        return written.handle((outcome, failure) -> null);
     }
 
     private void look(long nowNanos) throws SourceException {
@@ -262,34 +263,28 @@ public final class FilePublisher {
         if (isClosed) {
             return;
         }
-        underWay = publication;
-        CompletableFuture<Outcome> future;
         try {
-            future = target.write(options.author(), publication.reason(), publication.command());
+            written = target.write(options.author(), publication.reason(), publication.command());
         } catch (RuntimeException e) {
-            future = CompletableFuture.failedFuture(e);
+            written = CompletableFuture.failedFuture(e);
         }
-        written = future.handle((outcome, failure) -> {
-            answer = new Answer(outcome, failure instanceof CompletionException ? failure.getCause() : failure);
-            wake.run();
-            return null;
-        });
+        underWay = publication;
+        written.whenComplete((outcome, failure) -> wake.run());
     }
 
     private void onAnswer(long nowNanos) {
-        Answer given = answer;
         Publication publication = underWay;
-        if (given == null || publication == null) {
+        if (publication == null || !written.isDone()) {
             return;
         }
-        answer = null;
         underWay = null;
-        if (given.outcome() == null) {
-            onFailure(given.failure(), nowNanos);
-        } else if (given.outcome() instanceof Outcome.Conflict) {
+        Throwable failure = written.handle((outcome, thrown) -> thrown).join();
+        if (failure != null) {
+            onFailure(failure instanceof CompletionException ? failure.getCause() : failure, nowNanos);
+        } else if (written.join() instanceof Outcome.Conflict) {
             onConflict(nowNanos);
         } else {
-            onPublished(publication, given.outcome());
+            onPublished(publication, written.join());
         }
     }
 
@@ -345,6 +340,9 @@ public final class FilePublisher {
         isAsked = false;
         if (failure instanceof ClosedException) {
             isClosed = true;
+        } else if (Shortage.of(failure) != null) {
+            notBeforeNanos = nowNanos + BACKOFF_LEAST_NANOS;
+            reports.report(Kind.NO_QUORUM, Shortage.textOr(failure, "") + "; the source tries again by itself");
         } else if (failure instanceof NoQuorumException
                 || failure instanceof IndeterminateWriteException
                 || failure instanceof LimitExceededException excess && excess.isTemporary()) {

@@ -1,11 +1,9 @@
 package dev.confab.internal.source;
 
-import dev.confab.internal.concurrent.CoalescingTask;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.watch.ListenerRegistry;
 import dev.confab.source.SourceProblem;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,23 +13,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProblemReports {
 
-    /** How many problems wait for a listener that is slow; of more than that the oldest are dropped. */
-    static final int UNTOLD_MAX = 100;
-
     private static final Log log = Log.of(ProblemReports.class);
 
     private final String node;
     private final String source;
-    private final Consumer<SourceProblem> listener;
-    private final BlockingQueue<SourceProblem> untold = new ArrayBlockingQueue<>(UNTOLD_MAX);
-    private final CoalescingTask telling;
+    private final ListenerRegistry<SourceProblem> listeners;
     private @Nullable SourceProblem current;
 
     ProblemReports(PublicationTarget target, String source, Consumer<SourceProblem> listener) {
         this.node = target.node();
         this.source = source;
-        this.listener = listener;
-        this.telling = new CoalescingTask(target.listeners(), null, this::tell, this::failed);
+        this.listeners = new ListenerRegistry<>(node, "problems of source " + source, target.listeners());
+        listeners.add(listener);
     }
 
     Optional<SourceProblem> current() {
@@ -45,23 +38,7 @@ final class ProblemReports {
         }
         current = problem;
         log.warn("[{}] source {} has a problem, {}: {}", node, source, kind, message);
-        while (!untold.offer(problem)) {
-            untold.poll();
-        }
-        telling.ask();
-    }
-
-    /** One at a time, so that one that the listener throws at is not in the way of the next. */
-    private void tell() {
-        SourceProblem next = untold.poll();
-        if (next != null) {
-            telling.ask();
-            listener.accept(next);
-        }
-    }
-
-    private void failed(Throwable cause) {
-        log.error("[{}] the listener to problems of source {} failed", node, source, cause);
+        listeners.tell(problem);
     }
 
     void clear() {

@@ -1,10 +1,12 @@
 package dev.confab.internal.watch;
 
+import dev.confab.internal.concurrent.CoalescingTask;
+import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.text.Log;
 import dev.confab.watch.Subscription;
-import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.LinkedList;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -58,11 +60,13 @@ public final class ListenerRegistry<E> {
         mailboxes.forEach(mailbox -> mailbox.put(event));
     }
 
+    @SuppressWarnings("JdkObsolete") // an array deque that fails to grow is corrupt
     private final class Mailbox implements Subscription {
 
         private final Consumer<? super E> listener;
-        private final Deque<E> waiting = new ArrayDeque<>();
-        private boolean isBusy;
+        private final Deque<E> waiting = new LinkedList<>();
+        private final CoalescingTask task = new CoalescingTask(executor, null, this::deliver, this::failed);
+        private @Nullable E taken; // stays until the listener has returned; confined to the task
         private boolean isBehind;
         private volatile boolean isClosed;
 
@@ -84,10 +88,7 @@ public final class ListenerRegistry<E> {
                 sayOnceThatItMisses(dropped);
             }
             waiting.addLast(event);
-            if (!isBusy) {
-                isBusy = true;
-                executor.execute(this::deliver);
-            }
+            task.ask();
         }
 
         private void sayOnceThatItMisses(E dropped) {
@@ -106,17 +107,22 @@ public final class ListenerRegistry<E> {
             for (E next = next(); next != null; next = next()) {
                 try {
                     listener.accept(next);
-                } catch (RuntimeException | Error e) {
-                    log.error("[{}] a listener to {} failed at {}", node, subject, next, e);
+                } catch (Throwable e) {
+                    Retry.rethrowShortage(e);
+                    failed(e);
                 }
+                taken = null;
             }
         }
 
+        private void failed(Throwable cause) {
+            log.error("[{}] a listener to {} failed at {}", node, subject, taken, cause);
+        }
+
         private synchronized @Nullable E next() {
-            E next = isClosed ? null : waiting.pollFirst();
-            isBusy = next != null;
-            isBehind &= isBusy;
-            return next;
+            taken = taken == null ? waiting.pollFirst() : taken;
+            isBehind &= taken != null;
+            return isClosed ? null : taken;
         }
     }
 }

@@ -5,8 +5,8 @@ import dev.confab.internal.state.Commit;
 import dev.confab.watch.Delivery;
 import dev.confab.watch.KeyChange;
 import dev.confab.watch.WatchEvent;
-import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -23,14 +23,15 @@ import org.jspecify.annotations.Nullable;
  * does not keep old values alive. A listener that is stuck keeps at most {@code queueMax + 2} versions; each costs what
  * differs from its neighbours.
  */
+@SuppressWarnings("JdkObsolete") // an array deque that fails to grow is corrupt
 final class Mailbox {
 
     private final String namespace;
     private final Selection selection;
     private final boolean isLatest;
     private final int max;
-    private final Deque<RecentCommit> replay = new ArrayDeque<>();
-    private final Deque<Waiting> queue = new ArrayDeque<>();
+    private final Deque<RecentCommit> replay = new LinkedList<>();
+    private final Deque<Waiting> queue = new LinkedList<>();
     private @Nullable Opening opening;
     private DeliveredState heard;
     private @Nullable NamespaceView newest;
@@ -65,6 +66,10 @@ final class Mailbox {
     void skipTo(Start.After known, NamespaceView present) {
         skipped = known;
         isAhead = !known.isAt(present);
+    }
+
+    Selection selection() {
+        return selection;
     }
 
     boolean isEmpty() {
@@ -115,16 +120,16 @@ final class Mailbox {
     void jump(NamespaceView before, NamespaceView after) {
         if (leapsOverKnown(before, after) || missesCandidates(after)) {
             beginAnew(after);
-        } else if (isSkipped(after)) {
+        } else if (isSkipped(after) && (isAhead || !Start.After.of(after).equals(skipped))) {
             passBy(after);
-        } else {
+        } else { // also at the revision of the start: the jump may stand for candidates
             bridge(after);
         }
     }
 
     private boolean leapsOverKnown(NamespaceView before, NamespaceView after) {
         Start.After known = skipped;
-        return known != null && known.covers(before) && !known.isAt(before) && !known.covers(after);
+        return isAhead && known != null && known.covers(before) && !known.isAt(before) && !known.covers(after);
     }
 
     /** The state from which a difference would lead to the newest. */
@@ -132,49 +137,43 @@ final class Mailbox {
         return heard;
     }
 
-    /** Takes out what is next, to be computed outside the lock; it may turn out to be nothing. Null where all is heard. */
+    /** Takes out what is next, to be computed outside the lock; it may turn out to be nothing. Null if all is heard. Allocates before it changes anything. */
     @Nullable
     Supplier<Optional<WatchEvent>> take() {
         Opening first = opening;
         if (first != null) {
             return takeOpening(first);
         }
-        RecentCommit replayed = replay.poll();
+        RecentCommit replayed = replay.peek();
         if (replayed != null) {
-            return () -> replayed(replayed);
+            Supplier<Optional<WatchEvent>> next = () -> replayed(replayed);
+            replay.remove();
+            return next;
         }
-        NamespaceView to = newest;
-        if (to != null) {
-            DeliveredState from = heard;
-            newest = null;
-            heard = DeliveredState.of(to);
-            return () -> DifferenceEvents.between(selection, from, to);
-        }
-        Waiting waiting = queue.poll();
+        Waiting waiting = newest == null ? queue.peek() : new Waiting(null, newest);
         if (waiting == null) {
             return null;
         }
         DeliveredState from = heard;
-        heard = DeliveredState.of(waiting.after());
-        return () -> Optional.ofNullable(waiting.event())
+        Supplier<Optional<WatchEvent>> next = () -> Optional.ofNullable(waiting.event())
                 .or(() -> DifferenceEvents.between(selection, from, waiting.after()));
+        heard = DeliveredState.of(waiting.after());
+        newest = null;
+        queue.poll(); // empty if there was a newest
+        return next;
     }
 
     private Supplier<Optional<WatchEvent>> takeOpening(Opening first) {
-        NamespaceView whole = isLatest ? skipToNewest(first.present()) : first.present();
-        opening = null;
-        return () -> Optional.of(DifferenceEvents.whole(first.kind(), selection, whole));
-    }
-
-    private NamespaceView skipToNewest(NamespaceView present) {
-        NamespaceView at = newest;
-        if (at == null) {
-            at = queue.isEmpty() ? present : queue.getLast().after();
+        NamespaceView last = queue.isEmpty() ? newest : queue.getLast().after();
+        NamespaceView whole = isLatest && last != null ? last : first.present();
+        Supplier<Optional<WatchEvent>> next = () -> Optional.of(DifferenceEvents.whole(first.kind(), selection, whole));
+        if (isLatest) {
+            heard = DeliveredState.of(whole);
+            newest = null;
+            queue.clear();
         }
-        newest = null;
-        queue.clear();
-        heard = DeliveredState.of(at);
-        return at;
+        opening = null;
+        return next;
     }
 
     private Optional<WatchEvent> replayed(RecentCommit recent) {

@@ -33,8 +33,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -128,7 +128,6 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
         Objects.requireNonNull(listener, "listener");
         WatchRequest request = WatchRequest.of(watch);
         WatchSubscription subscription;
-        boolean isDue;
         synchronized (lock) {
             requireRoom();
             NamespaceView view = present.get();
@@ -136,11 +135,8 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
             subscription = new WatchSubscription(this, subject, request, listener, mailbox(request, view, isReplayed));
             bySubject.computeIfAbsent(subject, name -> new LinkedHashSet<>()).add(subscription);
             count++;
-            isDue = subscription.open();
         }
-        if (isDue) {
-            subscription.dispatch();
-        }
+        subscription.dispatch();
         return subscription;
     }
 
@@ -232,9 +228,13 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
                 NamespaceView view = NamespaceView.of(after, namespace);
                 NavigableMap<String, KeyChange> changed = changes.in(namespace);
                 Set<String> overlaid = Candidates.keys(ended, List.of(namespace));
-                return each -> each.selection().matchesAny(overlaid)
-                        ? each.postCandidates(overlaid, view)
-                        : each.post(commit, changed, view);
+                return each -> {
+                    if (each.selection().matchesAny(overlaid)) {
+                        each.postCandidates(overlaid, view);
+                    } else {
+                        each.post(commit, changed, view);
+                    }
+                };
             });
         }
     }
@@ -267,48 +267,34 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
         post(subject, () -> each -> each.postCandidates(keys, after));
     }
 
-    /** @param posting asked only if somebody listens; what it gives posts to one subscription, and returns whether that is due */
-    private void post(Object subject, Supplier<Predicate<WatchSubscription>> posting) {
-        List<WatchSubscription> due;
+    /** @param posting asked only if somebody listens; what it gives posts to one mailbox */
+    private void post(Object subject, Supplier<Consumer<Mailbox>> posting) {
         synchronized (lock) {
-            Collection<WatchSubscription> watching = watching(subject);
-            due = watching.isEmpty()
-                    ? List.of()
-                    : watching.stream().filter(posting.get()).toList();
+            if (!watching(subject).isEmpty()) {
+                Consumer<Mailbox> post = posting.get();
+                watching(subject).forEach(each -> each.post(post));
+            }
         }
-        due.forEach(WatchSubscription::dispatch);
     }
 
     @Override
     public void onJumped(State before, State after) {
-        List<WatchSubscription> due = new ArrayList<>();
-        synchronized (lock) {
-            bySubject.forEach((subject, watching) -> {
-                if (subject instanceof String namespace) {
-                    due.addAll(
-                            jumped(watching, NamespaceView.of(before, namespace), NamespaceView.of(after, namespace)));
-                }
-            });
+        for (WatchSubscription each : all()) {
+            if (each.subject() instanceof String name) {
+                each.post(mailbox -> mailbox.jump(NamespaceView.of(before, name), NamespaceView.of(after, name)));
+            }
         }
-        due.forEach(WatchSubscription::dispatch);
     }
 
     @Override
     public void onJumped(LayeredView view, LayeredView.Step step) {
-        List<WatchSubscription> due;
-        synchronized (lock) {
-            due = jumped(watching(view), NamespaceView.of(view, step.before()), NamespaceView.of(view, step.after()));
-        }
-        due.forEach(WatchSubscription::dispatch);
+        NamespaceView from = NamespaceView.of(view, step.before());
+        NamespaceView to = NamespaceView.of(view, step.after());
+        post(view, () -> each -> each.jump(from, to));
     }
 
     private Collection<WatchSubscription> watching(Object subject) {
         return bySubject.getOrDefault(subject, Set.of());
-    }
-
-    private static List<WatchSubscription> jumped(
-            Collection<WatchSubscription> watching, NamespaceView from, NamespaceView to) {
-        return watching.stream().filter(each -> each.jump(from, to)).toList();
     }
 
     /** Ends all subscriptions; does not wait for calls that run. Idempotent. */

@@ -1,9 +1,10 @@
 package dev.confab.internal.watch;
 
 import dev.confab.internal.concurrent.CallTotals;
+import dev.confab.internal.concurrent.CoalescingTask;
+import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.seal.WithheldException;
-import dev.confab.internal.state.Commit;
 import dev.confab.internal.text.Log;
 import dev.confab.watch.KeyChange;
 import dev.confab.watch.Listener;
@@ -13,11 +14,9 @@ import dev.confab.watch.WatchEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,28 +32,28 @@ final class WatchSubscription implements Subscription {
 
     private static final Log log = Log.of(WatchSubscription.class);
     private static final int LOGGED_KEYS_MAX = 10;
+    private static final Supplier<Optional<WatchEvent>> NOTHING = Optional::empty;
 
     private final String node;
     private final Object subject;
     private final String namespace;
     private final WatchRequest request;
     private final Listener listener;
-    private final Executor shared;
+    private final CoalescingTask task;
     private final LongSupplier nanoTime;
     private final CallTotals calls;
     private final WatchHub hub;
     private @Nullable Mailbox mailbox; // null once closed: a handle that is kept keeps no values alive
     private volatile @Nullable Told told;
     private final List<Waiter> waiters = new ArrayList<>();
-    private boolean isScheduled;
-    private boolean isRejected;
+    private volatile @Nullable Supplier<Optional<WatchEvent>> taken; // stays until the listener has returned
 
     /** Somebody who waits until the listener was told of all up to that revision. */
     private record Waiter(long revision, CompletableFuture<Void> done) {}
 
     WatchSubscription(WatchHub hub, Object subject, WatchRequest request, Listener listener, Mailbox mailbox) {
         this.node = hub.node();
-        this.shared = hub.executor();
+        this.task = new CoalescingTask(hub.executor(), request.executor(), this::work, this::rejected);
         this.nanoTime = hub.nanoTime();
         this.calls = hub.listenerCalls();
         this.hub = hub;
@@ -86,7 +85,7 @@ final class WatchSubscription implements Subscription {
     }
 
     private boolean isIdle() {
-        return !isScheduled && (mailbox == null || mailbox.isEmpty());
+        return taken == null && (mailbox == null || mailbox.isEmpty());
     }
 
     /** What the listener was told last; absent where it was told nothing yet. */
@@ -110,40 +109,23 @@ final class WatchSubscription implements Subscription {
         }
         List<Waiter> due =
                 waiters.stream().filter(waiter -> waiter.revision() <= upTo).toList();
-        waiters.removeAll(due);
         due.forEach(waiter -> waiter.done().complete(null));
+        waiters.removeAll(due);
     }
 
-    /** Returns whether {@link #dispatch} must be called; so do the three below. */
-    synchronized boolean open() {
-        return schedule();
-    }
-
-    synchronized boolean post(Commit commit, NavigableMap<String, KeyChange> changes, NamespaceView after) {
+    /** Posts to the mailbox, unless that is closed. */
+    synchronized void post(Consumer<Mailbox> posting) {
         if (mailbox != null) {
-            mailbox.post(commit, changes, after);
+            posting.accept(mailbox);
         }
-        return schedule();
+        dispatch();
     }
 
-    synchronized boolean postCandidates(Set<String> keys, NamespaceView after) {
-        if (mailbox != null) {
-            mailbox.postCandidates(keys, after);
+    /** Has what waits brought to the listener. */
+    synchronized void dispatch() {
+        if (mailbox != null && !mailbox.isEmpty()) {
+            task.ask();
         }
-        return schedule();
-    }
-
-    synchronized boolean jump(NamespaceView before, NamespaceView after) {
-        if (mailbox != null) {
-            mailbox.jump(before, after);
-        }
-        return schedule();
-    }
-
-    /** Puts the task on the executor. The application's own executor is called from the shared one: it might block. */
-    void dispatch() {
-        Executor own = request.executor();
-        execute(shared, own == null ? this::work : () -> execute(own, this::work));
     }
 
     @Override
@@ -152,37 +134,12 @@ final class WatchSubscription implements Subscription {
             mailbox = null;
             release(Long.MAX_VALUE);
         }
+        task.close();
         hub.remove(this);
     }
 
-    private boolean schedule() {
-        if (isScheduled || mailbox == null || mailbox.isEmpty()) {
-            return false;
-        }
-        isScheduled = true;
-        return true;
-    }
-
-    private void execute(Executor executor, Runnable task) {
-        try {
-            executor.execute(task);
-        } catch (Throwable e) { // also the Error of an executor that gets no thread: the node loop goes on
-            rejected(e);
-        }
-    }
-
-    private synchronized void rejected(Throwable cause) {
-        isScheduled = false;
-        if (!isRejected && mailbox != null) {
-            isRejected = true;
-            log.warn(
-                    "[{}] the executor of a listener of {} ({}) takes no task: {}; what waits is brought with the next"
-                            + " change; close the subscription if the executor has ended",
-                    node,
-                    namespace,
-                    request,
-                    cause.toString());
-        }
+    private void rejected(Throwable cause) {
+        log.warn("[{}] the executor of {} takes no task: {}; retrying until it ends", node, this, cause.toString());
     }
 
     private void work() {
@@ -191,15 +148,19 @@ final class WatchSubscription implements Subscription {
             if (next == null) {
                 return;
             }
-            bring(next);
+            try {
+                next.get().filter(event -> !isClosed()).ifPresent(this::tell);
+            } catch (RuntimeException e) {
+                log.error("[{}] an event for {} is lost; please report this", node, this, WithheldException.of(e));
+            }
+            taken = null;
         }
-        dispatch();
+        task.ask();
     }
 
     private synchronized @Nullable Supplier<Optional<WatchEvent>> takeOrRest() {
-        isRejected = false;
-        Supplier<Optional<WatchEvent>> next = mailbox == null ? null : mailbox.take();
-        isScheduled = next != null;
+        Supplier<Optional<WatchEvent>> next = taken != null || mailbox == null ? taken : mailbox.take();
+        taken = next;
         Told last = told;
         // Candidates may follow at the revision that was told last.
         boolean isSame = last != null && mailbox != null && mailbox.heard().revision() == last.revision();
@@ -207,38 +168,26 @@ final class WatchSubscription implements Subscription {
         return next;
     }
 
-    private void bring(Supplier<Optional<WatchEvent>> next) {
-        WatchEvent event = null;
-        try {
-            event = next.get().orElse(null);
-            if (event != null && !isClosed()) {
-                tell(event);
-            }
-        } catch (Throwable e) { // whatever it throws, it stays subscribed and its thread lives on
-            calls.failed();
-            if (event != null) {
-                hub.onListenerFailed(this, event, e);
-            }
-            log.error(
-                    "[{}] a listener of {} ({}) failed at revision={} keys={}; it stays subscribed",
-                    node,
-                    namespace,
-                    request,
-                    event == null ? "unknown" : event.revision(),
-                    event == null ? List.of() : firstKeys(event),
-                    hub.isAnySealed(namespaces()) ? WithheldException.of(e) : e);
-        }
-    }
-
     private void tell(WatchEvent event) {
         long start = nanoTime.getAsLong();
         try {
             listener.onChange(event);
-        } finally {
-            long tookNanos = nanoTime.getAsLong() - start;
-            told = new Told(request.toString(), event.revision(), Duration.ofNanos(tookNanos));
-            calls.returned(tookNanos);
+        } catch (Throwable e) { // whatever it throws, it stays subscribed and its thread lives on
+            Retry.rethrowShortage(e);
+            calls.failed();
+            hub.onListenerFailed(this, event, e);
+            log.error(
+                    "[{}] {} failed at revision={} keys={}; it stays subscribed",
+                    node,
+                    this,
+                    event.revision(),
+                    firstKeys(event),
+                    hub.isAnySealed(namespaces()) ? WithheldException.of(e) : e);
         }
+        taken = NOTHING; // what follows may run out of memory
+        long tookNanos = nanoTime.getAsLong() - start;
+        told = new Told(request.toString(), event.revision(), Duration.ofNanos(tookNanos));
+        calls.returned(tookNanos);
     }
 
     private synchronized boolean isClosed() {

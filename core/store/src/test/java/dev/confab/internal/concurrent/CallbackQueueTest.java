@@ -3,6 +3,7 @@ package dev.confab.internal.concurrent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.internal.supervision.Supervisor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -27,7 +28,7 @@ final class CallbackQueueTest {
     private final AtomicLong now = new AtomicLong(-7);
     private final Queue<Alarm> alarms = new ConcurrentLinkedQueue<>();
     private final CallbackThreads threads =
-            new CallbackThreads("n", (delay, task) -> alarms.add(new Alarm(now.get() + delay, task)), now::get);
+            new CallbackThreads("n", (delay, task) -> alarms.add(new Alarm(now.get() + delay, task)), now::get, new Supervisor("n", now::get));
     private final CallbackQueue queue = threads.queue("futures", "what depends on a future", 1);
     private final Semaphore returns = new Semaphore(0);
     private final List<Object> done = new CopyOnWriteArrayList<>();
@@ -111,7 +112,8 @@ final class CallbackQueueTest {
                 .mapToObj(i -> new CallbackThreads(
                         "n",
                         (delay, task) -> earliest.accumulateAndGet(i, delay, (a, b) -> a == 0 ? b : Math.min(a, b)),
-                        () -> 0))
+                        () -> 0,
+                        new Supervisor("n", () -> 0)))
                 .toList();
         AtomicInteger arrived = new AtomicInteger();
         CompletableFuture<Void> late = CompletableFuture.runAsync(() -> lookAt(planned, 5_000, arrived));

@@ -50,6 +50,18 @@ final class FilePublisherTest {
     }
 
     @Test
+    void shouldPublishAfterAWriteRanOutOfMemory() throws IOException {
+        village.failure = new IllegalStateException(new OutOfMemoryError("Java heap space"));
+        village.file(ImportMode.MERGE, options -> options).write("orders.properties", "a=1");
+        village.passSeconds(5);
+
+        village.failure = null;
+        village.passSeconds(2);
+
+        assertThat(village.value(ORDERS, "a")).isEqualTo("1");
+    }
+
+    @Test
     void shouldPublishAFileOnceItIsAtRest() throws IOException {
         Village.Node node = village.file(
                 ImportMode.REPLACE, options -> options.as("pipeline").gitRevision(() -> Optional.of("4d5c6b")));

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 
@@ -107,6 +108,10 @@ public final class ApplicationBeans implements BeanContainer {
                 .toList();
     }
 
+    Executor retrying(Executor executor) {
+        return node.reads().retrying(executor);
+    }
+
     public void setStarted(boolean now) {
         isStarted = now;
     }
@@ -127,14 +132,14 @@ public final class ApplicationBeans implements BeanContainer {
     @SuppressWarnings("FutureReturnValueIgnored")
     void onUpdate(CompletableFuture<Void> done) {
         Object update = new Object();
-        updates.put(update, new CompletableFuture<>());
         SerialExecutor.Timer timer = node.later(UPDATE_MAX, () -> {
             done.completeExceptionally(new TimeoutException());
             end(update);
         });
+        updates.put(update, new CompletableFuture<>());
         done.thenRun(() -> {
-            timer.cancel();
             end(update);
+            timer.cancel();
         });
     }
 

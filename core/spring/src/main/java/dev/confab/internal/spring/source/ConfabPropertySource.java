@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -169,6 +170,11 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
         beans.onFailures(owner, values(), failures);
     }
 
+    @Override
+    public Executor retrying(Executor executor) {
+        return beans.retrying(executor);
+    }
+
     /** What the calling thread reads. */
     public LayeredValues values() {
         Revision revision = pinned.get();
@@ -189,10 +195,10 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
             if (!Arrays.equals(now.array, notified.array)) {
                 changed.addAll(Reordering.parents(Arrays.asList(notified.array), Arrays.asList(now.array)));
             }
-            notified = now;
             if (!changed.isEmpty()) {
                 notifyListeners(changed);
             }
+            notified = now;
         }
     }
 

@@ -4,6 +4,7 @@ import dev.confab.internal.settings.BeanRejections.Failure;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -34,4 +35,9 @@ public interface PropertyChanges {
 
     /** Replaces what that owner does not take. It counts as rejected, and aborts the rollouts that brought it. */
     default void onFailures(Object owner, List<Failure> failures) {}
+
+    /** Wraps an executor so that the node retries the coalescing tasks on it after a shortage. */
+    default Executor retrying(Executor executor) {
+        return executor;
+    }
 }

@@ -1,5 +1,6 @@
 package dev.confab.internal.spring.source;
 
+import dev.confab.internal.concurrent.Retry;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -108,6 +109,7 @@ public final class PropertySnapshot {
         try {
             return Objects.toString(source.getProperty(key), null);
         } catch (RuntimeException | Error e) { // Jasypt overflows the stack on a value that refers to itself
+            Retry.rethrowShortage(e);
             return UNREADABLE;
         }
     }

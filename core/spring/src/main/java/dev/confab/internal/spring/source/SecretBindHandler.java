@@ -1,5 +1,6 @@
 package dev.confab.internal.spring.source;
 
+import dev.confab.internal.concurrent.Retry;
 import dev.confab.sealing.SealedException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
@@ -44,6 +45,7 @@ public final class SecretBindHandler extends AbstractBindHandler {
         try {
             return super.onFailure(name, target, context, error);
         } catch (Exception e) {
+            Retry.rethrowShortage(e);
             String secret = secrets.in(context.getConfigurationProperty())
                     .orElse(e instanceof ConversionException ? null : bound);
             if (secret == null || e instanceof BindException) { // that one has passed here at its own name

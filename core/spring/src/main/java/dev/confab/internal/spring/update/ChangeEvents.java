@@ -1,12 +1,15 @@
 package dev.confab.internal.spring.update;
 
 import dev.confab.internal.concurrent.CoalescingTask;
+import dev.confab.internal.concurrent.Retry;
+import dev.confab.internal.spring.source.PropertyChanges;
 import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.text.Log;
 import dev.confab.spring.PropertiesChangedEvent;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
@@ -18,21 +21,26 @@ final class ChangeEvents {
     private static final Log LOG = SpringLog.of(ChangeEvents.class);
 
     private final ConfigurableApplicationContext context;
-    private final CoalescingTask task = new CoalescingTask(this::startThread, null, this::publish, ChangeEvents::log);
+    private final Executor direct;
+    private final CoalescingTask task;
     private final Set<String> due = new HashSet<>(); // guarded by this
+    private final Set<String> taken = new HashSet<>(); // until they are published; confined to the task
     private volatile boolean isClosed;
 
-    ChangeEvents(ConfigurableApplicationContext context) {
+    ChangeEvents(ConfigurableApplicationContext context, PropertyChanges changes) {
         this.context = context;
+        this.direct = changes.retrying(Runnable::run);
+        this.task = new CoalescingTask(changes.retrying(this::startThread), null, this::publish, ChangeEvents::log);
     }
 
     void publishAfter(CompletableFuture<?> updated, Set<String> keys) {
-        var unused = updated.thenRun(() -> {
-            synchronized (this) {
-                due.addAll(keys);
-            }
-            task.ask();
-        });
+        CoalescingTask adding = new CoalescingTask(direct, null, () -> add(keys), ChangeEvents::log);
+        var unused = updated.whenComplete((done, failure) -> adding.runHere());
+    }
+
+    private synchronized void add(Set<String> keys) {
+        due.addAll(keys);
+        task.ask();
     }
 
     void close() {
@@ -54,12 +62,13 @@ final class ChangeEvents {
             listeners.addApplicationListenerBean(name);
         }
         listeners.multicastEvent(new PropertiesChangedEvent(context, keys));
+        taken.clear();
     }
 
     private synchronized Set<String> takeDue() {
-        Set<String> keys = Set.copyOf(due);
+        taken.addAll(due);
         due.clear();
-        return keys;
+        return Set.copyOf(taken);
     }
 
     private void startThread(Runnable step) {
@@ -70,6 +79,7 @@ final class ChangeEvents {
     }
 
     private static void log(Throwable failure) {
+        Retry.rethrowShortage(failure);
         LOG.warn("a listener of PropertiesChangedEvent failed", failure);
     }
 }

@@ -1,5 +1,6 @@
 package dev.confab.internal.spring.update;
 
+import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.spring.rebind.PropertiesDefinition;
 import dev.confab.internal.spring.source.BoundNames;
@@ -106,7 +107,10 @@ final class ContextBeans {
         values = source.values();
         Map<String, CompletableFuture<Void>> begun = new HashMap<>();
         for (String name : beans.getBeanDefinitionNames()) {
-            begun.put(name, update(name, changed, begun));
+            CompletableFuture<Void> done = update(name, changed, begun);
+            if (done.isCompletedExceptionally()) {
+                Retry.rethrowShortage(done.handle((nothing, failure) -> failure).join());
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.confab.internal.spring.update;
 
+import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.spring.source.BindFailure;
 import dev.confab.internal.spring.source.BoundNames;
@@ -71,6 +72,7 @@ final class LibraryBean implements Updatable {
                 library.refresh();
             }
         } catch (RuntimeException | LinkageError e) {
+            Retry.rethrowShortage(e);
             refusal = "its refresh failed: " + BindFailure.reasonOfSecret(e); // any of the values may be sealed
             LOG.warn("{} keeps its old values: {}", this, refusal);
             restore(all);

@@ -1,5 +1,6 @@
 package dev.confab.internal.spring.update;
 
+import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.spring.rebind.BindingRecorder;
 import dev.confab.internal.spring.rebind.BoundValue;
 import dev.confab.internal.spring.rebind.PropertiesDefinition;
@@ -90,6 +91,7 @@ final class PropertiesBean implements Updatable {
     }
 
     private void onRefusal(ConfigurationPropertyName name, RuntimeException e) {
+        Retry.rethrowShortage(e);
         refused.put(name, BindFailure.reason(e));
         LOG.warn("{} keeps its old value of {}: {}", this, name, refused.get(name));
     }

@@ -1,5 +1,6 @@
 package dev.confab.internal.spring.update;
 
+import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.settings.BeanRejections.Failure;
@@ -50,6 +51,7 @@ public final class PropertyUpdates
     private final Map<ConfigurableApplicationContext, Running> contexts = new LinkedHashMap<>();
     private final Set<String> missed =
             new HashSet<>(); // what changed before all beans were bound, or did not reach them
+    private final Map<ChangeEvents, Set<String>> events = new LinkedHashMap<>(); // outlast an update that is cut short
     private Map<String, Set<ValueExpression>> definitions = Map.of();
     private @Nullable LayeredValues start;
     private @Nullable UpdateRunner levels;
@@ -118,7 +120,7 @@ public final class PropertyUpdates
                 beans,
                 new RestartKeys(values),
                 new ValueReports(of, source, beans.configurers()),
-                new ChangeEvents(of));
+                new ChangeEvents(of, source));
         if (isOwn) {
             definitions.forEach(running.beans().restarts()::addDefinition);
         }
@@ -150,6 +152,7 @@ public final class PropertyUpdates
             missed.clear();
             source.onFailures(this, List.of());
         } catch (RuntimeException | Error e) {
+            Retry.rethrowShortage(e);
             LOG.warn(
                     "could not bring {} changed properties to the beans of this application: {}",
                     missed.size(),
@@ -166,17 +169,16 @@ public final class PropertyUpdates
             levels.update(changed);
         }
         lives.update(changed);
-        Map<ChangeEvents, Set<String>> events = new LinkedHashMap<>();
         contexts.forEach((each, running) -> {
             ChangedProperties own = each.equals(context) ? changed : ChangedProperties.of(keys, running.snapshot());
-            events.put(
-                    running.events(),
-                    own.snapshot().differingFrom(running.beans().properties()));
+            events.computeIfAbsent(running.events(), to -> new HashSet<>())
+                    .addAll(own.snapshot().differingFrom(running.beans().properties()));
             running.beans().update(own);
             publish(running);
         });
         CompletableFuture<Void> updated = source.beans().updated();
         events.forEach((to, differing) -> to.publishAfter(updated, differing));
+        events.clear();
     }
 
     private void publish(Running running) {

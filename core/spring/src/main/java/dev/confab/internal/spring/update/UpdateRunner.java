@@ -1,5 +1,7 @@
 package dev.confab.internal.spring.update;
 
+import dev.confab.internal.concurrent.CoalescingTask;
+import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.settings.BeanRejections.Failure;
 import dev.confab.internal.spring.source.BindFailure;
 import dev.confab.internal.spring.source.ChangedProperties;
@@ -34,10 +36,11 @@ public final class UpdateRunner {
     private final Updatable target;
     private final PropertyChanges changes;
     private final @Nullable ClassLoader loader;
-    private @Nullable Update running;
+    private final CoalescingTask task;
+    private volatile @Nullable Thread started;
+    private @Nullable Update running; // stays if it is cut short
     private @Nullable Update waiting;
     private @Nullable ChangedProperties missed; // since the last update that took everything
-    private boolean hasThread;
     private boolean isLate;
     private boolean isClosed;
 
@@ -49,6 +52,8 @@ public final class UpdateRunner {
         this.target = target;
         this.changes = changes;
         this.loader = loader;
+        this.task = new CoalescingTask(
+                changes.retrying(this::startThread), null, this::run, e -> LOG.warn("{} is not updated yet", target, e));
     }
 
     /** Updates the target if the change concerns it. Returns when that is done, or when it takes too long. */
@@ -61,20 +66,22 @@ public final class UpdateRunner {
         if (!target.isTouchedBy(changed)) {
             return CompletableFuture.completedFuture(null);
         }
-        Update update;
-        synchronized (this) {
-            update = enqueue(changed);
-            if (hasThread) {
-                return update.returned();
-            }
-            hasThread = true;
+        boolean wasBusy = task.isBusy();
+        Update update = enqueue(changed);
+        task.ask();
+        Thread thread = started;
+        if (!wasBusy && thread != null) {
+            awaitBriefly(thread);
         }
-        Thread thread = new Thread(this::run, "confab-update " + target);
+        return update.returned();
+    }
+
+    private void startThread(Runnable step) {
+        Thread thread = new Thread(step, "confab-update " + target);
         thread.setDaemon(true);
         thread.setContextClassLoader(loader);
+        started = thread;
         thread.start();
-        awaitBriefly(thread);
-        return update.returned();
     }
 
     /** The target is gone, and so is what it rejected. */
@@ -83,7 +90,7 @@ public final class UpdateRunner {
         isClosed = true;
     }
 
-    private Update enqueue(ChangedProperties changed) {
+    private synchronized Update enqueue(ChangedProperties changed) {
         Update earlier = waiting;
         Update update = earlier == null
                 ? watched(changed, new CompletableFuture<>())
@@ -101,7 +108,7 @@ public final class UpdateRunner {
         CompletableFuture<Void> done = new CompletableFuture<>();
         if (!isLate) {
             done.exceptionally(timeout -> {
-                onLate(returned);
+                onLate(changed, returned);
                 return null;
             });
             changes.onUpdate(done);
@@ -130,9 +137,10 @@ public final class UpdateRunner {
     }
 
     private synchronized @Nullable Update next() {
-        running = waiting;
-        waiting = null;
-        hasThread = running != null;
+        if (running == null) {
+            running = waiting;
+            waiting = null;
+        }
         return running;
     }
 
@@ -143,6 +151,7 @@ public final class UpdateRunner {
             isTaken = target.update(update.changed());
             failures = isTaken ? List::of : this::partialFailures;
         } catch (Throwable e) { // an Error too: the next change has to come through
+            Retry.rethrowShortage(e);
             String reason = BindFailure.reason(e);
             LOG.warn("{} keeps its old values: {}", target, reason);
             Set<ConfigurationPropertyName> names = BindFailure.names(e);
@@ -155,7 +164,6 @@ public final class UpdateRunner {
 
     private synchronized void onReturn(boolean isTaken, Supplier<List<Failure>> failures) {
         Update next = waiting;
-        running = null;
         if (isLate) {
             isLate = false;
             if (next != null) { // it gets its own time
@@ -167,11 +175,15 @@ public final class UpdateRunner {
         if (isTaken) {
             missed = next == null ? null : next.changed();
         }
+        running = null;
     }
 
     @SuppressWarnings("ReferenceEquality")
-    private synchronized void onLate(CompletableFuture<Void> returned) {
-        if (Stream.of(running, waiting).anyMatch(open -> open != null && open.returned() == returned)) {
+    private synchronized void onLate(ChangedProperties changed, CompletableFuture<Void> returned) {
+        if (task.isRetrying()) { // not the target's fault, so the node goes on waiting
+            Update again = watched(changed, returned);
+            returned.thenRun(() -> again.done().complete(null));
+        } else if (Stream.of(running, waiting).anyMatch(open -> open != null && open.returned() == returned)) {
             isLate = true;
             reportLate();
         }

@@ -1,5 +1,6 @@
 package dev.confab.internal.spring.update;
 
+import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.spring.source.BindFailure;
 import dev.confab.internal.spring.source.BoundNames;
 import dev.confab.internal.spring.source.ChangedProperties;
@@ -55,6 +56,7 @@ final class ValueBean implements Updatable {
                     update(point, changed.snapshot());
                     failures.remove(point);
                 } catch (RuntimeException | Error e) {
+                    Retry.rethrowShortage(e);
                     String reason = BindFailure.reason(e);
                     LOG.warn("{} keeps its old value of {}: {}", this, point, reason);
                     failures.put(point, new Failure(cause -> isTouched(point, cause), reason));
