@@ -74,12 +74,12 @@ public final class ClusterBinding implements ReplicaObserver {
             return;
         }
         UUID id = state.settings().clusterId();
-        cluster = id;
         if (directory == null) {
             tell(id);
         } else {
             directory.change(identity -> identity.withClusterId(id), threads, () -> tell(id));
         }
+        cluster = id;
     }
 
     private void tell(UUID id) {

@@ -265,7 +265,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             save();
             threads.loop().execute(then);
-        } catch (UncheckedIOException e) {
+        } catch (UncheckedIOException | OutOfMemoryError e) {
             later(threads, then, RETRY_DELAY);
         }
     }

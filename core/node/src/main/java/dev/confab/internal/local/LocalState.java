@@ -7,6 +7,7 @@ import dev.confab.internal.journal.RealDisk;
 import dev.confab.internal.raft.RaftLedger;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
+import dev.confab.internal.replica.DelayedExecutor;
 import dev.confab.internal.replica.DiskCopy;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaLimits;
@@ -14,7 +15,10 @@ import dev.confab.internal.state.State;
 import dev.confab.model.ClosedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalState {
 
+    private static final Duration FILE_CHECK_INTERVAL = Duration.ofSeconds(20);
+
     private final NodeOptions options;
     private final @Nullable DataDirectory directory;
     private final @Nullable DiskCopy diskCopy;
@@ -35,6 +41,9 @@ public final class LocalState {
     private final Replica replica;
     private final History history;
     private final StableView view;
+    private final DelayedExecutor disk;
+    private List<Path> missing = List.of(); // confined to the disk's thread
+    private volatile Optional<String> deletion = Optional.empty();
 
     /**
      * Reads what is on disk.
@@ -52,9 +61,10 @@ public final class LocalState {
             Runnable onKnown) {
         this.options = options;
         this.directory = directory;
+        this.disk = threads.disk().retrying(threads.supervisor());
         this.diskCopy = directory == null
                 ? null
-                : DiskCopy.in(options.node(), directory.path(), threads.disk(), DiskCopy.INTERVAL, System::nanoTime);
+                : DiskCopy.in(options.node(), directory.path(), disk, DiskCopy.INTERVAL, System::nanoTime);
         State copy = diskCopy == null
                 ? State.EMPTY
                 : diskCopy.load(
@@ -66,7 +76,9 @@ public final class LocalState {
         this.identity = directory == null ? unkept : directory.identity();
         this.clusterBinding = new ClusterBinding(identity, directory, threads, first, onKnown);
         this.replica = new Replica(options.node(), first, ReplicaLimits.DEFAULT);
-        this.history = history(first, threads);
+        this.history = directory == null
+                ? History.inMemory(options.node(), options.history(), first, disk)
+                : History.in(history(directory), options.node(), options.history(), first, disk);
         replica.observe(history); // before the copy: of each state that this writes, the history must have the commit
         if (diskCopy != null) {
             diskCopy.goOn(first, history.following(copy));
@@ -74,12 +86,34 @@ public final class LocalState {
         }
         replica.observe(clusterBinding);
         this.view = new StableView(options, replica, threads);
+        replica.superviseBy(threads.supervisor());
+        if (directory != null) {
+            disk.run(() -> checkFiles(directory), FILE_CHECK_INTERVAL);
+        }
     }
 
-    private History history(State first, NodeThreads threads) {
-        return directory == null
-                ? History.inMemory(options.node(), options.history(), first, threads.disk())
-                : History.in(history(directory), options.node(), options.history(), first, threads.disk());
+    /** Reports the files that are missing twice in a row; once, a file may be about to be written. */
+    void checkFiles(DataDirectory place) {
+        List<Path> needed = new ArrayList<>(List.of(place.path().resolve(IdentityFile.NAME)));
+        if (place.identity().hasLedger() && !place.hasLostItsLedger()) {
+            needed.addAll(List.of(place.ledger().resolve("vote"), place.ledger().resolve("journal.manifest")));
+        }
+        String advice = needed.stream().noneMatch(Files::notExists)
+                ? "restart this node"
+                : "run `confab backup`, stop this node, empty the directory and start it as a new node; if no majority"
+                        + " of the voters has its files, restore that backup instead";
+        if (replica.state().revision() > 0 && !DiskCopy.isIn(place.path())) {
+            needed.add(place.path().resolve("replica.snapshot"));
+        }
+        needed.addAll(history.files());
+        needed.removeIf(file -> !Files.notExists(file));
+        deletion = needed.stream()
+                .filter(missing::contains)
+                .findFirst()
+                .map(file -> "files that the next start needs were deleted, such as " + file + "; keep cleaners such as"
+                        + " systemd-tmpfiles out of the data directory, then " + advice);
+        missing = needed;
+        disk.run(() -> checkFiles(place), FILE_CHECK_INTERVAL);
     }
 
     /** Where the history of that directory's node lies. */
@@ -152,9 +186,9 @@ public final class LocalState {
         return diskCopy != null && diskCopy.flush();
     }
 
-    /** Why the last write of the copy failed; absent while the disk works. */
+    /** Which files were deleted, or why the last write of the copy failed; absent while the disk works. */
     public Optional<String> failure() {
-        return diskCopy == null ? Optional.empty() : diskCopy.failure();
+        return diskCopy == null ? Optional.empty() : deletion.or(diskCopy::failure);
     }
 
     /** Reads go on; whoever waits for more hears that there will be none. */

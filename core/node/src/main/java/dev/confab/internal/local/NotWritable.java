@@ -1,5 +1,6 @@
 package dev.confab.internal.local;
 
+import dev.confab.internal.text.Shortage;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,8 +18,8 @@ final class NotWritable {
     private NotWritable() {}
 
     static UncheckedIOException of(Path path, IOException cause) {
-        return new UncheckedIOException(
-                "dataDirectory must be writable, was " + path + " (" + cause + "); " + advice(path, cause), cause);
+        String why = "dataDirectory must be writable, was " + path + " (" + cause + "); " + advice(path, cause);
+        return new UncheckedIOException(Shortage.textOr(cause, why), cause);
     }
 
     /** Some file systems report no size; those count as having room. */

@@ -139,7 +139,7 @@ final class BackupWriter {
         }
         try {
             directory.writeHeartbeat(generation, heartbeat(state, Heartbeat.Phase.OPEN));
-        } catch (IOException e) {
+        } catch (IOException | Error e) {
             directory.deleteHeartbeat(generation);
             throw e;
         }

@@ -3,6 +3,7 @@ package dev.confab.internal.backup;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.history.History;
+import dev.confab.internal.replica.DiskFailure;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
@@ -194,6 +195,7 @@ public final class Backups implements Steppable {
         try {
             return history.backup();
         } catch (UncheckedIOException e) {
+            DiskFailure.throwIfShortage(e);
             log.warn("[{}] writes a backup without history and labelled revisions: {}", context.node(), e.getMessage());
             return Backup.of(replica.state());
         }

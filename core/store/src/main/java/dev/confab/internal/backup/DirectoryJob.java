@@ -3,6 +3,7 @@ package dev.confab.internal.backup;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.MissingCode;
+import dev.confab.internal.text.Shortage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -39,24 +40,27 @@ final class DirectoryJob {
     }
 
     /** Starts the work unless a run is under way or the pause after the last one lasts. */
-    void runIfDue(Duration pause, Duration pauseAfterFailure, Work work) {
-        if (start()) {
-            context.threads().execute(() -> {
-                String failed = attempt(context, work).orElse(null);
-                end(failed, failed == null ? pause : pauseAfterFailure);
-                context.wakeLoop().run();
-            });
-        }
-    }
-
-    private synchronized boolean start() {
+    synchronized void runIfDue(Duration pause, Duration pauseAfterFailure, Work work) {
         if (nanosUntilDue() > 0) {
-            return false;
+            return;
         }
         isRunning = true;
         isReset = false;
         startNanos = context.nanos();
-        return true;
+        try {
+            context.threads().execute(() -> {
+                String failed = Shortage.HEAP.text(); // if not even the message can be made
+                try {
+                    failed = attempt(context, work).orElse(null);
+                } finally {
+                    end(failed, failed == null ? pause : pauseAfterFailure);
+                    context.wakeLoop().run();
+                }
+            });
+        } catch (Error e) {
+            isRunning = false;
+            throw e;
+        }
     }
 
     private synchronized void end(@Nullable String failed, Duration pause) {
@@ -75,14 +79,15 @@ final class DirectoryJob {
             work.run();
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of(context.directory().explain(e));
+            return Optional.of(Shortage.textOr(e, context.directory().explain(e)));
         } catch (UncheckedIOException e) {
-            return Optional.of(e.getMessage() + " (" + e.getCause() + ")");
+            return Optional.of(Shortage.textOr(e, e.getMessage() + " (" + e.getCause() + ")"));
         } catch (IllegalStateException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         } catch (RuntimeException | Error e) { // such as a heap that is too small for a backup
             log.debug("[{}] work on the backups failed", context.node(), e);
-            return MissingCode.explain(e).or(() -> Optional.of("work in " + context.directory() + " failed with " + e));
+            return MissingCode.explain(e)
+                    .or(() -> Optional.of(Shortage.textOr(e, "work in " + context.directory() + " failed with " + e)));
         }
     }
 

@@ -81,12 +81,12 @@ final class Backfill {
     synchronized CompletableFuture<Void> begin() {
         Optional<HistoryState.Wanted> wanted = historyStore.look(HistoryState::wanted);
         if (wanted.isPresent() && (!isUnderWay || (pausedAt != null && !pausedAt.equals(wanted.get())))) {
-            pausedAt = null;
-            isUnderWay = true;
             answered = new CompletableFuture<>();
             round.clear();
             vainRounds = 0;
-            goOn();
+            later(this::goOn, Duration.ZERO);
+            pausedAt = null;
+            isUnderWay = true;
         }
         return answered;
     }
@@ -101,7 +101,7 @@ final class Backfill {
         Optional<KeptCommits.Part> own =
                 historyStore.look(state -> state.kept().with(wanted.get().upTo()));
         if (own.isPresent()) {
-            later(() -> copyBack(own.get(), wanted.get()), Duration.ZERO);
+            copyBack(own.get(), wanted.get());
         } else {
             askPeer(wanted.get());
         }
@@ -138,8 +138,9 @@ final class Backfill {
                 log.info("[{}] drops the commits in {}, which do not lead to its history", node, part.file());
                 historyStore.dropKept(part.file());
             }
-            goOn();
+            later(this::goOn, Duration.ZERO);
         } catch (IOException e) {
+            DiskFailure.throwIfShortage(e);
             log.warn("[{}] could not copy the commits in {} ({}); check that disk", node, part.file(), e.getMessage());
             askPeer(wanted);
         }
@@ -149,16 +150,16 @@ final class Backfill {
         long missing = wanted.upTo() - historyStore.look(state -> state.kept().lastBefore(wanted.upTo()));
         long bytes = missing == wanted.upTo() ? answerBytesMax : Math.min(answerBytesMax, missing * COMMIT_BYTES);
         byte[] question = new BackfillBatch.Question(wanted.upTo(), bytes).encode();
-        CompletableFuture<byte[]> answer;
-        try {
-            answer = peers.ask(peer, question);
-        } catch (RuntimeException e) {
-            answer = CompletableFuture.failedFuture(e);
-        }
+        var answer = CompletableFuture.completedFuture(question).thenCompose(asked -> peers.ask(peer, asked));
         answer.whenComplete((told, failure) -> later(() -> heard(peer, wanted, told, failure), Duration.ZERO));
     }
 
     private void heard(PeerId peer, HistoryState.Wanted wanted, byte @Nullable [] answer, @Nullable Throwable failure) {
+        if (!historyStore.look(HistoryState::wanted).equals(Optional.of(wanted))) {
+            vainRounds = 0; // another snapshot came meanwhile, or this step is being repeated
+            goOn();
+            return;
+        }
         if (answer == null) {
             log.debug(
                     "[{}] {} did not answer a request for the history before revision={}",
@@ -184,6 +185,7 @@ final class Backfill {
                     peer,
                     e.getMessage());
         } catch (IOException | RuntimeException e) {
+            DiskFailure.throwIfShortage(e);
             log.warn(
                     "[{}] could not put the commits up to revision={} before its history ({}), which is tried again; check that disk",
                     node,
@@ -212,11 +214,6 @@ final class Backfill {
 
     /** That peer brought nothing: the next one, or others after a pause. */
     private void passOver(HistoryState.Wanted wanted) {
-        if (!historyStore.look(HistoryState::wanted).equals(Optional.of(wanted))) {
-            vainRounds = 0; // another snapshot came meanwhile: that peer was asked for what nobody wants
-            goOn();
-            return;
-        }
         round.poll();
         if (!round.isEmpty()) {
             goOn();
@@ -243,8 +240,8 @@ final class Backfill {
 
     private void endPause(HistoryState.Wanted wanted) {
         if (wanted.equals(pausedAt)) {
-            pausedAt = null;
             goOn();
+            pausedAt = null;
         }
     }
 
@@ -292,6 +289,7 @@ final class Backfill {
         try {
             step.run();
         } catch (RuntimeException e) {
+            DiskFailure.throwIfShortage(e);
             stop();
             throw e;
         }

@@ -2,6 +2,7 @@ package dev.confab.internal.history;
 
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.replica.DiskFailure;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
@@ -24,6 +25,7 @@ record BackupAdoption(PeerId node, HistoryStore store) {
         try {
             prepend(backup, records);
         } catch (IOException e) {
+            DiskFailure.throwIfShortage(e);
             log.warn("[{}] could not store the history of the backup ({}); check that disk", node, e.getMessage());
         }
     }

@@ -77,6 +77,7 @@ public final class History implements ReplicaObserver, AutoCloseable {
     private final PeerReads peerReads;
     private final PeerRequestHandler answers;
     private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private final Runnable takeIn = this::takeIn;
     private final CompactionPolicy compactionPolicy;
     private volatile Optional<Command.Compact> overdue = Optional.empty();
 
@@ -162,7 +163,7 @@ public final class History implements ReplicaObserver, AutoCloseable {
         Backfill commits =
                 new Backfill(node, historyStore, peerReads, peers, disk, options.bytesMax() / HistorySegments.SEGMENTS);
         backfill = new Backfills(commits, new LabelBackfill(node, historyStore, peers, disk));
-        takeInAfter(START_DELAY);
+        later(takeIn, START_DELAY);
     }
 
     /**
@@ -227,6 +228,7 @@ public final class History implements ReplicaObserver, AutoCloseable {
 
     @Override
     public void onJumped(State before, State after) {
+        isScheduled.set(false); // scheduling may be what was cut short
         queue(ReplicaStep.jump(after));
     }
 
@@ -239,7 +241,7 @@ public final class History implements ReplicaObserver, AutoCloseable {
         }
         if (lockedHistoryState.add(step) <= WAITING_MAX) {
             if (isScheduled.compareAndSet(false, true)) {
-                takeInAfter(DELAY);
+                later(takeIn, DELAY);
             }
         } else if (historyStore.hasLoaded()) {
             lockedHistoryState.takeIn();
@@ -249,9 +251,9 @@ public final class History implements ReplicaObserver, AutoCloseable {
         }
     }
 
-    private void takeInAfter(Duration delay) {
+    private void later(Runnable task, Duration delay) {
         try {
-            disk.run(this::takeIn, delay);
+            disk.run(task, delay);
         } catch (RejectedExecutionException e) {
             log.debug("[{}] the disk's thread has ended; who reads takes the rest in", node, e);
         }
@@ -295,6 +297,11 @@ public final class History implements ReplicaObserver, AutoCloseable {
         return now.isBefore(cutReportedUntil)
                 ? Optional.of(cutReport)
                 : Optional.ofNullable(filling == null ? null : filling.commits().problem());
+    }
+
+    /** The files of commits that it has written or read, and not dropped. Blocks on the disk. */
+    public List<Path> files() {
+        return historyStore.files();
     }
 
     /** How many steps wait to be taken in. */
@@ -494,13 +501,8 @@ public final class History implements ReplicaObserver, AutoCloseable {
      * @param first the cluster's first commit, which follows the backup; the replica has it already. Null if the replica is at the backup
      */
     public void adopt(Backup backup, @Nullable Commit first) {
-        if (!options.isOn()) {
-            return;
-        }
-        try {
-            disk.run(() -> new BackupAdoption(node, historyStore).adopt(backup, first), Duration.ZERO);
-        } catch (RejectedExecutionException e) {
-            log.debug("[{}] the disk's thread has ended before it took the history of a backup", node, e);
+        if (options.isOn()) {
+            later(() -> new BackupAdoption(node, historyStore).adopt(backup, first), Duration.ZERO);
         }
     }
 

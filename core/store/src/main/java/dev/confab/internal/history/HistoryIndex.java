@@ -6,6 +6,7 @@ import dev.confab.history.HistoryRange;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.CompactionRevisions;
 import dev.confab.internal.state.SystemNamespaces;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -41,11 +42,32 @@ final class HistoryIndex {
         this.isOnDisk = isOnDisk;
     }
 
+    /** Rebuilds an index whose change was cut short. It trusts only that one's base, bodies and floors. */
+    HistoryIndex(HistoryIndex old, RecordReader reading) throws IOException {
+        this.alone = old.alone;
+        this.isOnDisk = old.isOnDisk;
+        beginAt(old.base, old.baseMillis);
+        baseBody = old.baseBody;
+        awaitsEarlier = old.awaitsEarlier && base > 0;
+        firstEpoch = old.firstEpoch;
+        for (long revision = old.base + 1; revision <= old.last(); revision++) {
+            RecordLocation body = old.body(revision);
+            if (body instanceof RecordLocation.Gone) {
+                slots.add(new IndexEntry(old.millisOf(revision), new NamespaceIndex[0], body));
+                weight += IndexEntry.OVERHEAD_BYTES;
+            } else {
+                add(reading.decode(revision, body).commit(), body);
+            }
+        }
+        old.namespaces().forEach(namespace -> raise(namespace.name(), namespace.floor()));
+        dropOld(0);
+    }
+
     /** Forgets all: the history begins with the commit after that one. */
     void beginAt(long revision, long timeMillis) {
+        slots = new IndexedDeque<>();
         namespaces.clear();
         rollbacks.clear();
-        slots = new IndexedDeque<>();
         weight = 0;
         base = revision;
         baseMillis = timeMillis;
@@ -79,7 +101,9 @@ final class HistoryIndex {
     }
 
     void add(Commit commit, RecordLocation body) {
-        if (commit.revision() != last() + 1) {
+        if (commit.revision() <= last()) {
+            return; // a change that was cut short had added it
+        } else if (commit.revision() != last() + 1) {
             throw new IllegalArgumentException("commit " + commit.revision() + " does not follow " + last());
         }
         List<NamespaceIndex> changed = namespaces.add(commit);
@@ -132,10 +156,10 @@ final class HistoryIndex {
         changed.stream().filter(namespace -> namespace.floor() >= base).forEach(namespace -> slot.release());
         slots.addFirst(slot);
         weight += slot.weight();
-        raiseFirst(commit);
         base--;
         baseMillis = beforeMillis;
         baseBody = RecordLocation.NONE;
+        raiseFirst(commit);
         if (base == 0) {
             awaitNoEarlier();
         }
@@ -185,17 +209,17 @@ final class HistoryIndex {
 
     private void dropFirst() {
         long revision = base + 1;
-        IndexEntry slot = slots.removeFirst();
+        IndexEntry slot = slots.get(0);
         for (NamespaceIndex namespace : slot.namespaces()) {
             namespaces.dropFirst(namespace, revision);
             if (SystemNamespaces.isNote(namespace.name())) {
                 rollbacks.dropThrough(revision);
             }
         }
-        weight -= slot.weight();
+        baseBody = slot.body();
+        weight -= slots.removeFirst().weight();
         base = revision;
         baseMillis = slot.timeMillis();
-        baseBody = slot.body();
     }
 
     /** The revision at which the history begins: the oldest state that can be read, if the namespace's bound allows it. */

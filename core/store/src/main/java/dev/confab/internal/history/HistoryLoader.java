@@ -29,6 +29,7 @@ record HistoryLoader(PeerId node, LockedHistoryState lockedHistoryState, LabelSn
                         latest.revision());
             }
         } catch (IOException | RuntimeException e) {
+            DiskFailure.throwIfShortage(e);
             lockedHistoryState.change(HistoryState::beginAtLatest);
             log.warn(
                     "[{}] could not read its history ({}), which begins anew at revision={}; check that disk",

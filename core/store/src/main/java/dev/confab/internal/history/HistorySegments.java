@@ -72,6 +72,8 @@ final class HistorySegments {
      * @return whether there was any; if not, the reader was told nothing, and the next {@link #append} begins anew
      */
     boolean load(Head head, Reader reader) throws IOException {
+        files.clear(); // of a load that was cut short
+        newlyKept.clear();
         List<SegmentScan> run = newestRun(head);
         int end = run.size() - 1;
         while (end >= 0 && !run.get(end).hasHead()) {
@@ -194,9 +196,10 @@ final class HistorySegments {
     List<RecordLocation.Filed> prepend(long from, long fromMillis, List<RecordLocation.Kept> bodies)
             throws IOException {
         beginIfEmpty();
-        SegmentFile file = SegmentFile.create(directory, from, fromMillis, bodies);
-        files.add(0, file);
-        return file.places(bodies);
+        if (files.isEmpty() || files.get(0).base() != from) { // else a call that was cut short has written them
+            files.add(0, SegmentFile.create(directory, from, fromMillis, bodies));
+        }
+        return files.get(0).places(bodies);
     }
 
     /** Moves away what lies there of an earlier history, unless this one has begun. */
@@ -227,6 +230,10 @@ final class HistorySegments {
         return fresh;
     }
 
+    List<Path> inUse() {
+        return files.stream().map(SegmentFile::path).toList();
+    }
+
     /** The revision of the last record on disk; -1 where there is no file. */
     long last() {
         return files.isEmpty() ? -1 : files.get(files.size() - 1).last();
@@ -248,17 +255,15 @@ final class HistorySegments {
         keepOthers();
     }
 
-    /** Returns the kept files that were found or moved there since the last call. */
-    List<Path> takeNewlyKept() {
-        List<Path> taken = List.copyOf(newlyKept);
-        newlyKept.clear();
-        return taken;
+    /** The kept files that were found or moved there. The caller removes each that it has read. */
+    List<Path> newlyKept() {
+        return newlyKept;
     }
 
     /** Deletes all commits. */
     void clear() throws IOException {
         forget();
-        takeNewlyKept();
+        newlyKept.clear();
         delete(paths(directory.resolve(KEPT), SegmentFile.SUFFIX));
     }
 
@@ -272,7 +277,7 @@ final class HistorySegments {
 
     /** Newest first: a crash in between leaves files without a gap, or none. */
     private void keepOthers() throws IOException {
-        List<Path> stay = files.stream().map(SegmentFile::path).toList();
+        List<Path> stay = inUse();
         List<Path> found = paths();
         for (int i = found.size() - 1; i >= 0; i--) {
             if (!stay.contains(found.get(i))) {

@@ -5,11 +5,13 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.history.HistoryGoneException;
 import dev.confab.history.HistoryOptions;
 import dev.confab.history.HistoryRange;
+import dev.confab.internal.replica.DiskFailure;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.CompactionRevisions;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.text.Log;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,16 +21,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a history knows: its index, the labelled copies, and the state to which they lead. Takes in what the node applied. Confined
- * to the history's lock, so it reads and writes no file.
+ * to the history's lock, so it reads and writes no file, except in {@link #reopen}.
  */
 final class HistoryState {
 
     private static final Log log = Log.of(HistoryState.class);
 
     private final PeerId node;
-    private final HistoryIndex index;
     private final KeptCommits kept;
     private final LabelSnapshots labelSnapshots;
+    private HistoryIndex index;
     private State latest;
     private long generation;
     private long takenBytes;
@@ -123,8 +125,20 @@ final class HistoryState {
         return generation;
     }
 
+    /** Indexes the records anew, those on disk and those in memory, because a change was cut short. */
+    void reopen() {
+        try (RecordReader reading = new RecordReader()) {
+            index = new HistoryIndex(index, reading);
+        } catch (IOException e) {
+            DiskFailure.throwIfShortage(e);
+            log.warn("[{}] could not reopen its history ({}), and asks peers; check that disk", node, e.toString());
+            beginAtLatest();
+        }
+    }
+
     /** Forgets all commits: the history begins at the latest state. */
     void beginAtLatest() {
+        generation++;
         beginAt(latest.revision(), latest.time().toEpochMilli(), true);
     }
 
@@ -160,10 +174,11 @@ final class HistoryState {
 
     /** Takes in those commits, oldest first, that were wanted, and still are; as many as the bounds leave room for. */
     void takeEarlier(Wanted wanted, long beforeMillis, List<Commit> commits, List<? extends RecordLocation> bodies) {
-        if (!wanted().equals(Optional.of(wanted))) {
+        long taken = wanted.upTo() - index.base(); // by a call that was cut short
+        if (wanted.generation() != generation || taken < 0) {
             return;
         }
-        for (int i = commits.size() - 1; i >= 0 && index.awaitsEarlier(); i--) {
+        for (int i = (int) (commits.size() - 1 - taken); i >= 0 && index.awaitsEarlier(); i--) {
             if (isAgreedToGo(commits.get(i).revision())) {
                 index.awaitNoEarlier();
                 return;
@@ -209,8 +224,10 @@ final class HistoryState {
             if (index.awaitsEarlier() && isAgreedToGo(index.base())) {
                 index.awaitNoEarlier();
             }
-        } else {
+        } else if (step.after() != latest || index.last() != latest.revision()) {
             jump(step.after());
+        } else {
+            followLabels(); // the jump repeats a step that was cut short
         }
     }
 
@@ -221,11 +238,10 @@ final class HistoryState {
                     node,
                     after.revision());
         }
-        State before = latest;
+        labelSnapshots.jump(latest, after);
         latest = after;
-        generation++;
         beginAtLatest();
-        labelSnapshots.jump(before, after, index);
+        followLabels();
     }
 
     /** Whether that revision lies before the present history, and has no labelled copy. */

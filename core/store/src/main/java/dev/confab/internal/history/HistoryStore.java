@@ -7,6 +7,7 @@ import dev.confab.internal.replica.CommitLog;
 import dev.confab.internal.replica.DiskFailure;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.Shortage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,7 +111,7 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
 
     /** A file that cannot be read is left for the next start, unless it is damaged. */
     private void readKept(HistorySegments files) {
-        for (Path file : files.takeNewlyKept()) {
+        for (Path file : List.copyOf(files.newlyKept())) {
             try {
                 Optional<KeptCommits.Part> part = KeptCommits.Part.read(file, options);
                 if (part.isPresent()) {
@@ -120,12 +121,14 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
                     Files.delete(file);
                 }
             } catch (IOException e) {
+                DiskFailure.throwIfShortage(e);
                 log.warn(
                         "[{}] could not read the earlier commits in {} ({}); check that disk",
                         node,
                         file,
                         e.getMessage());
             }
+            files.newlyKept().remove(file);
         }
     }
 
@@ -305,6 +308,12 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
         }
     }
 
+    List<Path> files() {
+        synchronized (writing) {
+            return segments == null ? List.of() : segments.inUse();
+        }
+    }
+
     /** Whether it is written for the last time. */
     boolean isClosed() {
         synchronized (writing) {
@@ -331,10 +340,10 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
         if (!hasFailed) {
             hasFailed = true;
             log.warn(
-                    "[{}] could not write its history ({}); reads and writes go on, a restart would begin it anew; free space there or"
-                            + " make it writable, it is tried again",
+                    "[{}] could not write its history ({}); reads and writes go on, a restart would begin it anew; {}, it is tried again",
                     node,
                     e.getMessage(),
+                    Shortage.textOr(e, "free space there or make it writable"),
                     DiskFailure.trace(e));
         }
     }

@@ -50,10 +50,10 @@ final class LabelBackfill {
     synchronized CompletableFuture<Void> begin(CompletableFuture<Void> commits) {
         long present = store.look(HistoryState::generation);
         if (present != generation) {
-            generation = present;
             Fetch fetch = new Fetch(present);
             firstRound = fetch.answered;
-            var unused = commits.thenRunAsync(fetch::beginRound, fetch.after(Duration.ZERO));
+            var unused = commits.thenRun(() -> fetch.after(Duration.ZERO).execute(fetch::beginRound));
+            generation = present;
         }
         return commits.isDone() ? firstRound : CompletableFuture.allOf(commits, firstRound);
     }
@@ -120,19 +120,17 @@ final class LabelBackfill {
             int count = arrived.isEmpty() ? Math.min(places.size(), LabelPage.Question.PLACES_MAX) : 1;
             List<Place> asked = places.subList(0, count);
             byte[] question = new LabelPage.Question(epoch, asked, arrived.size()).encode();
-            var unused = CompletableFuture.completedFuture(question)
-                    .thenCompose(bytes -> peers.ask(peer, bytes))
-                    .thenAcceptAsync(answer -> take(asked, LabelPage.decode(answer)), after(Duration.ZERO))
-                    .whenCompleteAsync(
-                            (taken, failure) -> {
-                                if (failure == null) {
-                                    ask(peer);
-                                } else {
-                                    log.debug("[{}] got no labelled revisions from {}", node, peer, failure);
-                                    beginPeer();
-                                }
-                            },
-                            after(Duration.ZERO));
+            var answer = CompletableFuture.completedFuture(question).thenCompose(bytes -> peers.ask(peer, bytes));
+            Runnable next = () -> { // no stage of the future, which would swallow an Error
+                try {
+                    take(asked, LabelPage.decode(answer.join()));
+                } catch (RuntimeException e) {
+                    log.debug("[{}] got no labelled revisions from {}", node, peer, e);
+                    places = List.of();
+                }
+                ask(peer);
+            };
+            var unused = answer.whenComplete((page, failure) -> after(Duration.ZERO).execute(next));
         }
 
         private void take(List<Place> asked, Optional<LabelPage> answer) {

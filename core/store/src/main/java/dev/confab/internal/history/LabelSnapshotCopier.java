@@ -2,6 +2,7 @@ package dev.confab.internal.history;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.wire.MalformedException;
+import dev.confab.internal.replica.DiskFailure;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,8 +10,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Makes the labelled copies that {@link LabelSnapshots} wants, and brings them to disk and back. Thread-safe; blocks on the disk, with no lock
- * held.
+ * Makes the labelled copies that {@link LabelSnapshots} wants, and brings them to disk and back. Thread-safe; blocks on the disk, without the history's
+ * lock.
  */
 final class LabelSnapshotCopier {
 
@@ -18,6 +19,7 @@ final class LabelSnapshotCopier {
 
     private final PeerId node;
     private final LockedHistoryState lockedHistoryState;
+    private boolean isCutShort;
 
     LabelSnapshotCopier(PeerId node, LockedHistoryState lockedHistoryState) {
         this.node = node;
@@ -25,12 +27,17 @@ final class LabelSnapshotCopier {
     }
 
     /** Copies the revisions that were labelled since, before what they are made of is dropped. */
-    void copy() {
+    synchronized void copy() {
+        if (isCutShort) {
+            lockedHistoryState.change(HistoryState::followLabels);
+        }
+        isCutShort = true;
         LabelSnapshots.Order order = lockedHistoryState.look(
                 historyState -> historyState.labelSnapshots().takeWanted());
         try (RecordReader reading = order.recordReader()) {
             order.copies().forEach(wanted -> copy(wanted, reading));
         }
+        isCutShort = false;
     }
 
     private void copy(LabelSnapshots.Wanted wanted, RecordReader reading) {
@@ -39,6 +46,7 @@ final class LabelSnapshotCopier {
             lockedHistoryState.change(
                     historyState -> historyState.labelSnapshots().copied(labelSnapshot, historyState.latest()));
         } catch (IOException e) {
+            DiskFailure.throwIfShortage(e);
             log.warn(
                     "[{}] could not copy a labelled revision, which goes with the rest: {} ({}); check that disk",
                     node,

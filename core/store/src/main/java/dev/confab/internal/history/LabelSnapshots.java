@@ -66,12 +66,11 @@ final class LabelSnapshots {
     }
 
     /** Revisions of another epoch may be others: then nothing is kept but what has not changed since. */
-    void jump(State before, State after, HistoryIndex index) {
+    void jump(State before, State after) {
         if (!before.head().epoch().equals(after.head().epoch())) {
             copies.clear();
             takeWanted();
         }
-        followAll(after, index);
     }
 
     /** Wants a copy for each label that has none, as after a restore. */

@@ -5,10 +5,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The lock over what is known, and the steps that wait to be taken in: the node loop puts them into a queue, no more, and whoever
- * looks at what is known takes them in before. Thread-safe; blocks as long as another looks, which reads and writes no file.
+ * looks at what is known takes them in before. Thread-safe; blocks as long as another looks, which reads and writes no file,
+ * except after a change was cut short: then the state is reopened and that change repeated, so each must be idempotent.
  */
 final class LockedHistoryState implements HistoryStateAccess {
 
@@ -16,6 +18,7 @@ final class LockedHistoryState implements HistoryStateAccess {
     private final Object lock = new Object();
     private final Queue<ReplicaStep> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waitingCount = new AtomicInteger();
+    private @Nullable Consumer<HistoryState> unfinished;
 
     LockedHistoryState(HistoryState historyState) {
         this.historyState = historyState;
@@ -36,17 +39,20 @@ final class LockedHistoryState implements HistoryStateAccess {
     void waitOnlyFor(ReplicaStep step) {
         synchronized (lock) {
             waiting.clear();
-            waiting.add(step);
-            waitingCount.set(1);
+            waitingCount.set(0);
+            add(step);
         }
     }
 
     /** Takes in what waits. */
     void takeIn() {
         synchronized (lock) {
-            for (ReplicaStep step = waiting.poll(); step != null; step = waiting.poll()) {
+            finish();
+            while (!waiting.isEmpty()) {
+                ReplicaStep step = waiting.element();
+                change(state -> state.take(step));
+                waiting.remove();
                 waitingCount.decrementAndGet();
-                historyState.take(step);
             }
         }
     }
@@ -62,6 +68,7 @@ final class LockedHistoryState implements HistoryStateAccess {
     /** As {@link #look}, without what waits. */
     <T> T lookBack(Function<HistoryState, T> what) {
         synchronized (lock) {
+            finish();
             return what.apply(historyState);
         }
     }
@@ -69,7 +76,18 @@ final class LockedHistoryState implements HistoryStateAccess {
     /** Changes what is known, without what waits. */
     void change(Consumer<HistoryState> how) {
         synchronized (lock) {
+            finish();
+            unfinished = how;
             how.accept(historyState);
+            unfinished = null;
+        }
+    }
+
+    private void finish() {
+        if (unfinished != null) {
+            historyState.reopen();
+            unfinished.accept(historyState);
+            unfinished = null;
         }
     }
 }

@@ -35,10 +35,10 @@ final class PeerRequestHandler {
                     new IllegalStateException(ASKING_MAX + " others are being told of the history; ask another node"));
             return answer;
         }
-        answer.whenComplete((told, failure) -> asking.decrementAndGet());
         try {
             disk.run(() -> read(question, answer), Duration.ZERO);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
+            asking.decrementAndGet();
             answer.completeExceptionally(e);
         }
         return answer;
@@ -56,8 +56,9 @@ final class PeerRequestHandler {
                             ? LabelPage.encode(reads.labelled(LabelPage.Question.decode(question)))
                             : reads.earlier(BackfillBatch.Question.decode(question))
                                     .encode());
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) {
             answer.completeExceptionally(e);
         }
+        asking.decrementAndGet();
     }
 }

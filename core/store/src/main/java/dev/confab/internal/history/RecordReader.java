@@ -115,37 +115,36 @@ final class RecordReader implements AutoCloseable {
     List<byte[]> bytes(List<Long> revisions) throws IOException {
         List<byte[]> all = new ArrayList<>(revisions.size());
         for (long revision : revisions) {
-            all.add(bytes(revision));
+            all.add(bytes(revision, bodies.get(revision)));
         }
         return all;
     }
 
     /** Where that commit led; for revision 0 where all begins. */
     Head head(long revision) throws IOException {
-        return revision == 0 ? Head.EMPTY : CommitRecord.head(bytes(revision));
+        return revision == 0 ? Head.EMPTY : CommitRecord.head(bytes(revision, bodies.get(revision)));
     }
 
     private Decoded read(long revision) throws IOException {
         SoftReference<Decoded> before = decoded.get(revision);
         Decoded known = before == null ? null : before.get();
         if (known == null) {
-            CommitRecord commitRecord = decode(revision);
+            CommitRecord commitRecord = decode(revision, bodies.get(revision));
             known = new Decoded(commitRecord, new GroupedCommit(commitRecord.commit()));
             decoded.put(revision, new SoftReference<>(known));
         }
         return known;
     }
 
-    private CommitRecord decode(long revision) throws IOException {
+    CommitRecord decode(long revision, @Nullable RecordLocation body) throws IOException {
         try {
-            return CommitRecord.decode(bytes(revision));
+            return CommitRecord.decode(bytes(revision, body));
         } catch (MalformedException e) {
             throw damaged(revision, e);
         }
     }
 
-    private byte[] bytes(long revision) throws IOException {
-        RecordLocation body = bodies.get(revision);
+    private byte[] bytes(long revision, @Nullable RecordLocation body) throws IOException {
         if (body instanceof RecordLocation.Kept kept) {
             return kept.bytes();
         } else if (body instanceof RecordLocation.Filed filed) {

@@ -111,10 +111,10 @@ final class StoredLabelSnapshots {
     }
 
     private void put(Place place, Copy copy) {
-        byNamespace.computeIfAbsent(place.namespace(), name -> new HashMap<>()).put(place.revision(), copy);
         if (copy.isThere()) {
             oldestFirst.add(place);
         }
+        byNamespace.computeIfAbsent(place.namespace(), name -> new HashMap<>()).put(place.revision(), copy);
         bytes += copy.bytes();
     }
 
@@ -124,8 +124,8 @@ final class StoredLabelSnapshots {
         if (present == null) {
             discard(file);
         } else if (present.kept() == labelSnapshot) {
-            remove(labelSnapshot.place());
-            put(labelSnapshot.place(), new Copy(null, file, present.notedAt(), present.bytes()));
+            Place place = labelSnapshot.place();
+            of(place.namespace()).put(place.revision(), new Copy(null, file, present.notedAt(), present.bytes()));
         }
     }
 

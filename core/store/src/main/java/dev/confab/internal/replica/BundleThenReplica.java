@@ -50,7 +50,7 @@ public final class BundleThenReplica implements ReadableState, ReplicaObserver {
 
     @Override
     public void observe(ReplicaObserver observer) {
-        observers.add(observer);
+        observers.add(observer, state());
     }
 
     /** The replica has a configuration to show. Does nothing where it has no commit at all, and where that was said before. */
@@ -60,21 +60,24 @@ public final class BundleThenReplica implements ReadableState, ReplicaObserver {
         if (before != null && own.revision() > 0) {
             bundle = null;
             log.info("[{}] shows its own configuration at {} in place of the bundle", replica.node(), own.head());
-            observers.tell(own, observer -> observer.onJumped(before, own));
+            observers.tell(before, null, own);
         }
     }
 
     @Override
-    public void onApplied(State before, Commit commit, State after) {
+    public void onApplied(State before, @Nullable Commit commit, State after) {
         if (!isShowing()) {
-            observers.tell(after, observer -> observer.onApplied(before, commit, after));
+            observers.tell(before, commit, after);
         }
     }
 
     @Override
     public void onJumped(State before, State after) {
-        if (!isShowing()) {
-            observers.tell(after, observer -> observer.onJumped(before, after));
-        }
+        onApplied(before, null, after);
+    }
+
+    @Override
+    public void onRepair() {
+        observers.repair(state());
     }
 }

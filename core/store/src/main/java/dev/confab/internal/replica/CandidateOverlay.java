@@ -7,7 +7,6 @@ import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.internal.state.rollout.Rollouts;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +43,7 @@ public final class CandidateOverlay implements ReadableState, ReplicaObserver {
 
     @Override
     public void observe(ReplicaObserver observer) {
-        observers.add(observer);
+        observers.add(observer, state());
     }
 
     /** Takes no candidates for nodes from a state before that epoch: a restore or a recovery is about to abort their rollouts. */
@@ -52,10 +51,12 @@ public final class CandidateOverlay implements ReadableState, ReplicaObserver {
         firstEpoch = epoch;
     }
 
-    /** Shows the candidates of that rollout, if it is open. Call it once, and not from an observer. */
+    /** Shows the candidates of that rollout, if it is open and they are not shown yet. Do not call it from an observer. */
     public void take(String id) {
         State before = state();
         Rollouts.findOpen(before, id)
+                .filter(rollout ->
+                        before.candidates().stream().map(Candidates::rollout).noneMatch(id::equals))
                 .filter(rollout ->
                         rollout.isForRequests() || before.head().epoch().counter() >= firstEpoch)
                 .map(rollout -> Candidates.of(before.stable(), rollout))
@@ -69,27 +70,28 @@ public final class CandidateOverlay implements ReadableState, ReplicaObserver {
     }
 
     private void show(State before, Stream<Candidates> candidates) {
-        State after = before.stable().withCandidates(candidates.toList(), before);
-        publish(after, observer -> observer.onCandidates(before, after));
+        publish(before, null, before.stable().withCandidates(candidates.toList(), before));
     }
 
     @Override
-    public void onApplied(State stableBefore, Commit commit, State stableAfter) {
+    public void onApplied(State stableBefore, @Nullable Commit commit, State stableAfter) {
         State before = Objects.requireNonNullElse(overlaid, stableBefore);
-        State after = following(before, stableAfter);
-        publish(after, observer -> observer.onApplied(before, commit, after));
+        publish(before, commit, following(before, stableAfter));
     }
 
     @Override
     public void onJumped(State stableBefore, State stableAfter) {
-        State before = Objects.requireNonNullElse(overlaid, stableBefore);
-        State after = following(before, stableAfter);
-        publish(after, observer -> observer.onJumped(before, after));
+        onApplied(stableBefore, null, stableAfter);
     }
 
-    private void publish(State after, Consumer<ReplicaObserver> step) {
+    @Override
+    public void onRepair() {
+        observers.repair(state());
+    }
+
+    private void publish(State before, @Nullable Commit commit, State after) {
         overlaid = after.candidates().isEmpty() ? null : after;
-        observers.tell(after, step);
+        observers.tell(before, commit, after);
     }
 
     private static State following(State shown, State stable) {

@@ -75,13 +75,13 @@ final class CopyAndCommits {
         boolean isWritten = false;
         try {
             file.write(state);
+            commits.onCopied(state.revision());
             isWritten = true;
         } finally {
             isDue |= !isWritten;
         }
         copied = state.head();
         commitsBytes = 0;
-        commits.onCopied(state.revision());
     }
 
     /** Writes the whole copy of the last state, or of that one where there is a newer one. */

@@ -4,6 +4,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.Shortage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,7 +83,7 @@ public final class DiskCopy implements ReplicaObserver, AutoCloseable {
 
     /**
      * Reads what the last run left; blocks on the disk. What cannot be used is logged and moved aside, and the generation
-     * before is taken; {@link State#EMPTY} where there is none. Never throws. Called once, before the replica is made.
+     * before is taken; {@link State#EMPTY} where there is none. Throws only for a shortage. Called once, before the replica is made.
      *
      * @param isForeign says of a state whether it is another cluster's; such a one is returned where there is no other
      */
@@ -137,10 +138,7 @@ public final class DiskCopy implements ReplicaObserver, AutoCloseable {
         synchronized (this) {
             isClosed = true;
         }
-        synchronized (writing) {
-            State newer = take();
-            attempt(newer, () -> files.end(newer));
-        }
+        attempt(true);
     }
 
     private synchronized void changed(State state) {
@@ -176,25 +174,25 @@ public final class DiskCopy implements ReplicaObserver, AutoCloseable {
 
     /** Writes the latest state now, and returns whether it is on disk. Blocks on the disk. */
     public boolean flush() {
+        return attempt(false);
+    }
+
+    private boolean attempt(boolean isLast) {
         synchronized (writing) {
             State state = take();
-            return state == null || attempt(state, () -> files.write(state));
-        }
-    }
-
-    private interface Write {
-        void run() throws IOException;
-    }
-
-    private boolean attempt(@Nullable State state, Write write) {
-        try {
-            write.run();
-            recovered();
-            return true;
-        } catch (IOException | RuntimeException | OutOfMemoryError e) {
-            giveBack(state);
-            failed(e);
-            return false;
+            try {
+                if (isLast) {
+                    files.end(state);
+                } else if (state != null) {
+                    files.write(state);
+                }
+                recovered();
+                return true;
+            } catch (IOException | RuntimeException | Error e) {
+                giveBack(state);
+                failed(e);
+                return false;
+            }
         }
     }
 
@@ -221,13 +219,14 @@ public final class DiskCopy implements ReplicaObserver, AutoCloseable {
         if (failure == null) {
             log.warn(
                     "[{}] could not write its copy to {} ({}); reads and writes go on, a restart would serve an"
-                            + " older state at first; free space there or make it writable, it is tried again every {}",
+                            + " older state at first; {}, it is tried again every {}",
                     node,
                     files.path(),
                     e.getMessage(),
+                    Shortage.textOr(e, "free space there or make it writable"),
                     RETRY_DELAY,
                     DiskFailure.trace(e));
         }
-        failure = e.toString();
+        failure = Shortage.textOr(e, e.toString());
     }
 }

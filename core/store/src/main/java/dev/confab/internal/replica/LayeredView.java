@@ -74,7 +74,7 @@ public final class LayeredView {
         return isResting;
     }
 
-    /** Follows those changes, and the candidates that came or went; null where it rests. */
+    /** Returns the step for those changes, and the candidates that came or went; null where it rests. */
     @Nullable
     Step apply(List<Change> changes, List<Candidates> candidates, State after) {
         LayeredValues before = present;
@@ -83,22 +83,21 @@ public final class LayeredView {
         }
         Set<String> touched = layers.touchedBy(changes, candidates);
         Set<String> changed = new TreeSet<>();
-        return step(before, before.after(after, touched, changed), changed, touched);
+        return new Step(before, before.after(after, touched, changed), changed, touched);
     }
 
-    /** Begins anew with that state; null where it rests. */
+    /** Returns the step that begins anew with that state; null where it rests. */
     @Nullable
     Step jump(State after) {
         LayeredValues before = present;
-        return before == null ? null : step(before, views.valuesOf(layers, after), Set.of(), Set.of());
+        return before == null ? null : new Step(before, views.valuesOf(layers, after), Set.of(), Set.of());
     }
 
-    private Step step(LayeredValues before, LayeredValues after, Set<String> keys, Set<String> touched) {
-        present = after;
+    void publish(Step step) {
+        present = step.after();
         if (isResting) { // since it was looked at
             present = null;
         }
-        return new Step(before, after, keys, touched);
     }
 
     /** The layers; values stay out of logs. */

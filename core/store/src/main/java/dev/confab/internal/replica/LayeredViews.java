@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,7 @@ public final class LayeredViews implements ReplicaObserver {
 
     private final Supplier<State> state;
     private final Keyring keyring;
-    private final List<Observer> observers = new CopyOnWriteArrayList<>();
+    private final List<Progress> observers = new CopyOnWriteArrayList<>();
     private final Object lock = new Object();
     private final Map<Layers, ViewReference> known = new HashMap<>(); // guarded by the lock, as the next
     private final Set<ViewReference> currentOldestFirst = new LinkedHashSet<>();
@@ -54,6 +55,9 @@ public final class LayeredViews implements ReplicaObserver {
             this.layers = view.layers();
         }
     }
+
+    /** An observer, and for each view the first step that it has not finished. */
+    private record Progress(Observer observer, Map<LayeredView, LayeredView.Step> unfinished) {}
 
     /** Hears of each view's steps, on the node loop, after all views show theirs. Must not block. */
     public interface Observer {
@@ -77,7 +81,7 @@ public final class LayeredViews implements ReplicaObserver {
 
     /** Adds an observer; it hears of what comes from now on. */
     public void observe(Observer observer) {
-        observers.add(observer);
+        observers.add(new Progress(observer, new LinkedHashMap<>()));
     }
 
     /**
@@ -155,27 +159,41 @@ public final class LayeredViews implements ReplicaObserver {
     public void onApplied(State before, Commit commit, State after) {
         List<Candidates> changed = Candidates.changed(before, after);
         List<Candidates> forNode = Candidates.forNode(changed);
-        Map<LayeredView, LayeredView.Step> steps = steps(view -> view.apply(commit.changes(), changed, after));
-        observers.forEach(observer -> steps.forEach((view, step) -> {
+        publish(steps(view -> view.apply(commit.changes(), changed, after)), observer -> (view, step) -> {
             if (Candidates.keys(forNode, view.layers().namespaces()).isEmpty()) {
                 observer.onApplied(view, commit, step);
             } else {
                 observer.onCandidates(view, step);
             }
-        }));
+        });
     }
 
     @Override
     public void onCandidates(State before, State after) {
         List<Candidates> changed = Candidates.changed(before, after);
-        Map<LayeredView, LayeredView.Step> steps = steps(view -> view.apply(List.of(), changed, after));
-        observers.forEach(observer -> steps.forEach(observer::onCandidates));
+        publish(steps(view -> view.apply(List.of(), changed, after)), observer -> observer::onCandidates);
     }
 
     @Override
     public void onJumped(State before, State after) {
-        Map<LayeredView, LayeredView.Step> steps = steps(view -> view.jump(after));
-        observers.forEach(observer -> steps.forEach(observer::onJumped));
+        publish(steps(view -> view.jump(after)), observer -> observer::onJumped);
+    }
+
+    /** After an {@code Error} these views get a jump, which begins for each observer at the values that it finished last. */
+    private void publish(
+            Map<LayeredView, LayeredView.Step> steps,
+            Function<Observer, BiConsumer<LayeredView, LayeredView.Step>> notification) {
+        observers.forEach(each -> steps.forEach(each.unfinished()::putIfAbsent));
+        steps.forEach(LayeredView::publish);
+        ReplicaObservers.forEach(observers, each -> {
+            var observer = notification.apply(each.observer());
+            steps.forEach((view, step) -> {
+                LayeredValues from = each.unfinished().getOrDefault(view, step).before();
+                observer.accept(view, new LayeredView.Step(from, step.after(), step.keys(), step.touched()));
+                each.unfinished().remove(view);
+            });
+            each.unfinished().clear(); // of views that rest by now
+        });
     }
 
     private Map<LayeredView, LayeredView.Step> steps(Function<LayeredView, LayeredView.@Nullable Step> follower) {

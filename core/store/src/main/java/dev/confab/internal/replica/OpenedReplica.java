@@ -37,8 +37,9 @@ public final class OpenedReplica implements ReplicaView, ReplicaObserver {
     private final RecentCommits recent;
 
     private final Deque<Wait> waits = new ArrayDeque<>();
-    private int backlog;
-    private long backlogWeight;
+    private Total submitted = new Total(0, 0);
+    private Total returned = submitted;
+    private Head told;
 
     /** The last that was made. The worker writes it while there is a backlog, else the loop. */
     private volatile OpenedState newest;
@@ -49,6 +50,9 @@ public final class OpenedReplica implements ReplicaView, ReplicaObserver {
 
     /** The node loop, and a worker that runs one task at a time, in order. */
     public record Threads(Executor loop, Executor worker) {}
+
+    /** All steps for the worker up to some one. So each step that comes back also accounts for those that were lost before it. */
+    private record Total(long steps, long weight) {}
 
     private record Wait(Head head, CompletableFuture<Void> shown) {}
 
@@ -61,6 +65,7 @@ public final class OpenedReplica implements ReplicaView, ReplicaObserver {
         this.recent = new RecentCommits(limits, replica.state().head());
         this.newest = OpenedState.of(keyring, replica.state());
         this.shown = newest;
+        this.told = newest.stored().head();
     }
 
     /** Decrypts what the replica has in the caller's thread. Call it before anything can change the replica. */
@@ -90,7 +95,7 @@ public final class OpenedReplica implements ReplicaView, ReplicaObserver {
 
     @Override
     public void observe(ReplicaObserver observer) {
-        observers.add(observer);
+        observers.add(observer, state());
     }
 
     @Override
@@ -101,7 +106,7 @@ public final class OpenedReplica implements ReplicaView, ReplicaObserver {
     /** Returns a future that completes, on the loop, when observers were told of all that the replica has now. Never after {@link #close}. */
     public CompletableFuture<Void> whenShown() {
         Head head = replica.state().head();
-        if (shown.stored().head().equals(head)) {
+        if (told.equals(head)) {
             return CompletableFuture.completedFuture(null);
         }
         if (waits.isEmpty() || !waits.getLast().head().equals(head)) {
@@ -132,8 +137,8 @@ public final class OpenedReplica implements ReplicaView, ReplicaObserver {
 
     @Override
     public void onApplied(State before, Commit commit, State after) {
-        if (backlog == 0 && newest.stored() == before && newest.isCheap(commit, after)) {
-            show(open(before, commit, after, hasCaughtUp));
+        if (returned.equals(submitted) && newest.stored() == before && newest.isCheap(commit, after)) {
+            show(before, open(before, commit, after, hasCaughtUp));
         } else {
             long weight = commit.changes().stream()
                     .mapToLong(change ->
@@ -145,29 +150,40 @@ public final class OpenedReplica implements ReplicaView, ReplicaObserver {
 
     @Override
     public void onJumped(State before, State after) {
-        if (backlog == 0 && after.seals().isEmpty()) {
-            show(open(before, null, after, hasCaughtUp));
+        if (returned.equals(submitted) && after.seals().isEmpty()) {
+            show(before, open(before, null, after, hasCaughtUp));
         } else {
             enqueue(before, null, after, after.bytes());
         }
     }
 
-    private void enqueue(State before, @Nullable Commit commit, State after, long weight) {
-        if (backlog > 0 && (backlog >= limits.recentCommitsMax() || backlogWeight >= limits.recentBytesMax())) {
-            return;
+    @Override
+    public void onRepair() {
+        if (!returned.equals(submitted) || !told.equals(replica.state().head())) {
+            submit(shown.stored(), null, replica.state(), 0);
         }
-        backlog++;
-        backlogWeight += weight;
+        observers.repair(state());
+    }
+
+    private void enqueue(State before, @Nullable Commit commit, State after, long weight) {
+        long steps = submitted.steps() - returned.steps();
+        long bytes = submitted.weight() - returned.weight();
+        if (steps == 0 || (steps < limits.recentCommitsMax() && bytes < limits.recentBytesMax())) {
+            submit(before, commit, after, weight);
+        }
+    }
+
+    private void submit(State before, @Nullable Commit commit, State after, long weight) {
+        Total total = new Total(submitted.steps() + 1, submitted.weight() + weight);
+        submitted = total;
         boolean keepsLastGood = hasCaughtUp;
         threads.worker().execute(() -> {
-            OpenedState.Step step = null;
             try {
-                step = isClosed ? null : open(before, commit, after, keepsLastGood);
+                requireOpen();
+                OpenedState.Step step = open(before, commit, after, keepsLastGood);
+                threads.loop().execute(() -> onOpened(before, step, total));
             } catch (CancellationException e) {
                 // closed meanwhile
-            } finally {
-                OpenedState.Step made = step;
-                threads.loop().execute(() -> onOpened(made, weight));
             }
         });
     }
@@ -187,34 +203,25 @@ public final class OpenedReplica implements ReplicaView, ReplicaObserver {
         }
     }
 
-    /** @param step null if the worker failed; then the next step of the replica makes up for it */
-    private void onOpened(OpenedState.@Nullable Step step, long weight) {
-        backlog--;
-        backlogWeight -= weight;
-        if (step != null) {
-            show(step);
-            if (backlog == 0 && shown.stored() != replica.state()) {
-                onJumped(shown.stored(), replica.state());
-            }
+    private void onOpened(State storedBefore, OpenedState.Step step, Total total) {
+        returned = total;
+        show(storedBefore, step);
+        if (returned.equals(submitted) && shown.stored() != replica.state()) {
+            onJumped(shown.stored(), replica.state());
         }
     }
 
-    private void show(OpenedState.Step step) {
+    private void show(State storedBefore, OpenedState.Step step) {
         State before = shown.shown();
         State after = step.after().shown();
-        Commit commit = step.commit();
+        Commit commit = shown.stored() == storedBefore ? step.commit() : null;
         remember(before, commit, after);
         shown = step.after();
         if (hasCaughtUp) {
             problems.logNew(step);
         }
-        observers.tell(after, observer -> {
-            if (commit == null) {
-                observer.onJumped(before, after);
-            } else {
-                observer.onApplied(before, commit, after);
-            }
-        });
+        observers.tell(before, commit, after);
+        told = after.head();
         while (!waits.isEmpty() && !after.head().isBehind(waits.getFirst().head())) {
             waits.removeFirst().shown().complete(null);
         }

@@ -8,6 +8,7 @@ import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.CommitCodec;
+import dev.confab.internal.supervision.Supervisor;
 import dev.confab.internal.text.Log;
 import dev.confab.model.ChainMismatchException;
 import dev.confab.replica.BoundExceededException;
@@ -40,7 +41,7 @@ public final class Replica implements ReplicaView {
     private final ReplicaObservers observers;
     private final LongAdder appliedCommits = new LongAdder();
     private final Object publishing = new Object();
-    private boolean isTelling;
+    private Consumer<Error> onError = error -> log.error("an observer is behind until the next commit", error);
     private @Nullable Epoch refused;
     private volatile State state;
     private volatile @Nullable Head clash;
@@ -90,7 +91,13 @@ public final class Replica implements ReplicaView {
     /** Adds an observer, told after those that were added before; it hears of what comes from now on. */
     @Override
     public void observe(ReplicaObserver observer) {
-        observers.add(observer);
+        observers.add(observer, state());
+    }
+
+    /** Reports an observer's {@code Error} there from now on; its repairs catch that observer up. */
+    public void superviseBy(Supervisor supervisor) {
+        onError = supervisor.watch("the replica")::failed;
+        supervisor.addRepair(() -> publish(null, state));
     }
 
     /** Applies the commit if it is the next one. Like {@link #offer(Commit, byte[])} for a commit that is not encoded yet. */
@@ -160,7 +167,7 @@ public final class Replica implements ReplicaView {
         log.info("[{}] takes a snapshot at {} in place of {}", node, newer.head(), before.head());
         recent.reset(newer.head());
         clash = null;
-        publish(newer, observer -> observer.onJumped(before, newer));
+        publish(null, newer);
         return true;
     }
 
@@ -187,7 +194,7 @@ public final class Replica implements ReplicaView {
         recent.reset(first.head());
         clash = null;
         appliedCommits.increment();
-        publish(after, observer -> observer.onApplied(before, first, after));
+        publish(first, after);
         return true;
     }
 
@@ -232,10 +239,9 @@ public final class Replica implements ReplicaView {
     }
 
     private void apply(Commit commit, byte[] encoded, State after) {
-        State before = state;
-        recent.add(RecentCommit.of(before, commit, encoded, clock.instant()));
+        recent.add(RecentCommit.of(state, commit, encoded, clock.instant()));
         appliedCommits.increment();
-        publish(after, observer -> observer.onApplied(before, commit, after));
+        publish(commit, after);
     }
 
     private ApplyResult placeOf(Commit commit) {
@@ -284,18 +290,26 @@ public final class Replica implements ReplicaView {
 
     /** An observer that offered would have the others hear of the second step before the first. */
     private void requireNotTelling() {
-        if (isTelling) {
+        if (Thread.holdsLock(publishing)) {
             throw new IllegalStateException("an observer must not offer to the replica from inside");
         }
     }
 
-    private void publish(State after, Consumer<ReplicaObserver> tell) {
-        synchronized (publishing) {
-            state = after;
-            isTelling = true;
-            observers.tell(after, tell);
-            isTelling = false;
+    /** Publishing the present state again repairs the observers. Futures wait until all of them have it, so a writer reads its write. */
+    private void publish(@Nullable Commit commit, State after) {
+        State before = state;
+        try {
+            synchronized (publishing) {
+                state = after;
+                if (after == before) {
+                    observers.repair(after);
+                } else {
+                    observers.tell(before, commit, after);
+                }
+            }
+            revisionWaiters.tell(after);
+        } catch (Error e) {
+            onError.accept(e);
         }
-        revisionWaiters.tell(after);
     }
 }

@@ -58,7 +58,6 @@ final class RevisionWaiters {
             NavigableMap<Place, CompletableFuture<State>> reached =
                     waiting.headMap(new Place(state.revision(), Long.MAX_VALUE), true);
             due = new ArrayList<>(reached.values());
-            reached.clear();
         }
         due.forEach(future -> future.complete(state));
     }

@@ -75,7 +75,7 @@ final class SnapshotFile {
 
     /**
      * Returns the newest state that can be used; the empty one where there is none. What cannot be used is moved aside, unless a later
-     * release wrote it. Never throws.
+     * release wrote it. Throws only for a shortage of the process.
      *
      * @param isForeign says of a whole state whether it is another cluster's. Where all that is left is foreign it is returned
      *     and stays where it is: the directory was mixed up, which is not for this class to mend
@@ -118,6 +118,7 @@ final class SnapshotFile {
             try {
                 return new Generation(path, Files.notExists(path) ? State.EMPTY : readChecked(path), null);
             } catch (IOException | RuntimeException e) {
+                DiskFailure.throwIfShortage(e);
                 return new Generation(path, State.EMPTY, e);
             }
         }
