@@ -79,7 +79,7 @@ public final class LocalState {
         this.history = directory == null
                 ? History.inMemory(options.node(), options.history(), first, disk)
                 : History.in(history(directory), options.node(), options.history(), first, disk);
-        replica.observe(history); // before the copy: of each state that this writes, the history must have the commit
+        history.observe(replica); // before the copy: of each state that this writes, the history must have the commit
         if (diskCopy != null) {
             diskCopy.goOn(first, history.following(copy));
             replica.observe(diskCopy);

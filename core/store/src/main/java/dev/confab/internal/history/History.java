@@ -13,6 +13,7 @@ import dev.confab.history.PastView;
 import dev.confab.internal.disk.NewerFormatException;
 import dev.confab.internal.replica.CommitLog;
 import dev.confab.internal.replica.DelayedExecutor;
+import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaObserver;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Commit;
@@ -79,6 +80,8 @@ public final class History implements ReplicaObserver, AutoCloseable {
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private final Runnable takeIn = this::takeIn;
     private final CompactionPolicy compactionPolicy;
+    private @Nullable Replica replica;
+    private State queued = State.EMPTY; // confined to the node loop
     private volatile Optional<Command.Compact> overdue = Optional.empty();
 
     /** Begins what is still to be asked of peers, see {@link #fillFrom}. Blocks on the disk. */
@@ -218,6 +221,13 @@ public final class History implements ReplicaObserver, AutoCloseable {
         }
     }
 
+    /** Observes that replica, whose recent commits make up for notifications that were cut short. */
+    public void observe(Replica source) {
+        replica = isOn() ? source : null;
+        queued = isOn() ? source.state() : queued;
+        source.observe(this);
+    }
+
     @Override
     public void onApplied(State before, Commit commit, State after) {
         if (overdue.isPresent() && !CompactionRevisions.raised(commit).isEmpty()) {
@@ -229,6 +239,12 @@ public final class History implements ReplicaObserver, AutoCloseable {
     @Override
     public void onJumped(State before, State after) {
         isScheduled.set(false); // scheduling may be what was cut short
+        if (replica != null && (queued.revision() == 0 || queued.head().epoch().equals(after.head().epoch()))) {
+            for (var missed : replica.after(queued.revision(), Long.MAX_VALUE).orElse(List.of())) {
+                Commit commit = missed.commit();
+                onApplied(queued, commit, commit.head().equals(after.head()) ? after : queued.apply(commit));
+            }
+        }
         queue(ReplicaStep.jump(after));
     }
 
@@ -239,7 +255,9 @@ public final class History implements ReplicaObserver, AutoCloseable {
         if (!options.isOn()) {
             return;
         }
-        if (lockedHistoryState.add(step) <= WAITING_MAX) {
+        int waiting = lockedHistoryState.add(step);
+        queued = step.after();
+        if (waiting <= WAITING_MAX) {
             if (isScheduled.compareAndSet(false, true)) {
                 later(takeIn, DELAY);
             }
