@@ -94,6 +94,10 @@ public final class NodeProcess {
         return life;
     }
 
+    public long pid() {
+        return process.pid();
+    }
+
     public boolean isAlive() {
         return process.isAlive();
     }

@@ -63,6 +63,13 @@ final class CheckedCluster {
         awaitChecks("at the start", () -> repeatUntilOk("roll-out", VOTERS.subList(0, 1)));
     }
 
+    /** Replaces rollouts that were aborted, and starts the writers. */
+    void beginRound() {
+        allow(START_MAX);
+        repeatUntilOk("roll-out", VOTERS.subList(0, 1));
+        tellAll("resume");
+    }
+
     void makeLeader(String voter) {
         allow(START_MAX);
         repeatUntilOk("lead", List.of(voter));

@@ -66,8 +66,8 @@ final class InjectedErrorsTest {
     }
 
     private static void run(CheckedCluster cluster, ErrorInjector injector, String title) {
+        cluster.beginRound();
         injector.during(() -> {
-            cluster.tellAll("resume");
             Sleep.atLeast(WITH_WRITES);
             cluster.tellAll("pause");
             Sleep.atLeast(AFTER_WRITES);

@@ -11,6 +11,7 @@ import dev.confab.history.HistoryRange;
 import dev.confab.internal.history.History;
 import dev.confab.internal.replica.DiskCopy;
 import dev.confab.internal.state.State;
+import dev.confab.rollout.RolloutStatus;
 import dev.confab.runtime.Connection;
 import dev.confab.settings.Setting;
 import dev.confab.settings.Subject;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,8 +131,18 @@ final class NodeChecks {
 
     private void checkRollouts() {
         String check = "candidate of the rollouts " + confab.rollouts();
-        expect(check, name.equals(Application.FOLLOWER) ? CANDIDATE : "", forNodes.get());
-        expect(check, CANDIDATE, forRequests.get(Subject.of("ann")));
+        expect(check, name.equals(Application.FOLLOWER) ? candidateIn(FOR_NODES) : "", forNodes.get());
+        expect(check, candidateIn(FOR_REQUESTS), forRequests.get(Subject.of("ann")));
+    }
+
+    /** The leader cannot tell a long stall of a holder from its death. No other reason for an abort is right. */
+    private String candidateIn(String namespace) {
+        return confab.rollouts().stream()
+                .filter(rollout -> rollout.namespaces().contains(namespace))
+                .max(Comparator.comparingLong(RolloutStatus::revision))
+                .filter(newest -> !newest.phase().isOpen() && newest.note().contains("it died"))
+                .map(aborted -> "")
+                .orElse(CANDIDATE);
     }
 
     private void checkBackup(List<AuditEntry> commits) throws IOException {
