@@ -42,6 +42,9 @@ public final class Survey implements Steppable {
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
 
+    /** A round ends this long after its last request, even if an {@code Error} has lost an answer or its timeout. */
+    private static final long ROUND_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
     /** How long connections that were opened for a question wait for the next. */
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -49,7 +52,7 @@ public final class Survey implements Steppable {
     private final Transport transport;
     private final Executor loop;
     private final LongSupplier nanoTime;
-    private final List<Round> sending = new ArrayList<>();
+    private final List<Round> rounds = new ArrayList<>();
     private final Set<Address> opened = new HashSet<>();
     private long lastRequestNanos;
 
@@ -97,14 +100,14 @@ public final class Survey implements Steppable {
             return CompletableFuture.completedFuture(Set.of());
         }
         Round round = new Round(nodes, subject, question, handler);
-        sending.add(round);
+        rounds.add(round);
         return round.done;
     }
 
     @Override
     public void onTick() {
-        sending.forEach(Round::sendSome);
-        sending.removeIf(round -> round.unasked.isEmpty());
+        List.copyOf(rounds).forEach(Round::onTick);
+        rounds.removeIf(round -> round.done.isDone());
         if (!opened.isEmpty() && nanoTime.getAsLong() - lastRequestNanos >= LINGER_NANOS) {
             opened.forEach(transport::disconnect);
             opened.clear();
@@ -113,10 +116,11 @@ public final class Survey implements Steppable {
 
     @Override
     public long nanosUntilDue() {
-        if (!sending.isEmpty()) {
-            return 0;
+        long nanos = opened.isEmpty() ? NEVER : lastRequestNanos + LINGER_NANOS - nanoTime.getAsLong();
+        for (Round round : rounds) {
+            nanos = Math.min(nanos, round.unasked.isEmpty() ? round.endNanos - nanoTime.getAsLong() : 0);
         }
-        return opened.isEmpty() ? NEVER : lastRequestNanos + LINGER_NANOS - nanoTime.getAsLong();
+        return nanos;
     }
 
     private final class Round {
@@ -128,6 +132,7 @@ public final class Survey implements Steppable {
         private final Set<PeerId> outdated = new HashSet<>();
         private final CompletableFuture<Set<PeerId>> done = new CompletableFuture<>();
         private int unanswered;
+        private long endNanos;
 
         Round(Collection<MemberView> nodes, String subject, byte[] question, AnswerHandler handler) {
             this.unasked = new ArrayDeque<>(nodes);
@@ -137,10 +142,14 @@ public final class Survey implements Steppable {
             this.unanswered = nodes.size();
         }
 
-        void sendSome() {
-            lastRequestNanos = nanoTime.getAsLong();
+        void onTick() {
             for (int i = 0; i < REQUESTS_PER_TICK && !unasked.isEmpty(); i++) {
+                lastRequestNanos = nanoTime.getAsLong();
+                endNanos = lastRequestNanos + ROUND_NANOS_MAX;
                 send(unasked.remove());
+            }
+            if (unasked.isEmpty() && nanoTime.getAsLong() - endNanos >= 0) {
+                done.complete(Set.copyOf(outdated));
             }
         }
 
@@ -181,7 +190,7 @@ public final class Survey implements Steppable {
         private void answered(PeerId node, String certificate, byte @Nullable [] answer, @Nullable Throwable failure) {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             try {
-                if (answer != null) {
+                if (answer != null && !done.isDone()) {
                     handler.onAnswer(node, certificate, answer);
                 } else if (cause instanceof TransportException e && e.kind() == TransportException.Kind.NO_HANDLER) {
                     outdated.add(node);

@@ -9,19 +9,18 @@ import dev.confab.internal.http.HttpHandler;
 import dev.confab.internal.http.HttpLimits;
 import dev.confab.internal.http.HttpListener;
 import dev.confab.internal.node.Node;
+import dev.confab.internal.supervision.Poller;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP API of one node. Thread-safe. */
 public final class ApiServer implements AutoCloseable {
     private static final Log log = Log.of(ApiServer.class);
     private static final String NAME = "confab-http-api";
+    private static final Duration FILES_INTERVAL = Duration.ofSeconds(1);
 
     /** A connection stays open longer than load balancers keep theirs, and an answer may take longer than the longest wait. The {@link AnswerBudget} bounds unread answers. */
     private static final HttpLimits LIMITS = new HttpLimits(
@@ -36,8 +35,8 @@ public final class ApiServer implements AutoCloseable {
     private final FileTokens tokens;
     private final @Nullable ServerCertificate certificate;
     private final HttpListener listener;
-    private final ScheduledExecutorService files = new ScheduledThreadPoolExecutor(
-            1, DetachedThreads.factory(task -> new Thread(null, task, NAME + "-files", 0, false)));
+    private final Thread files = DetachedThreads.factory(task -> new Thread(null, task, NAME + "-files", 0, false))
+            .newThread(() -> Poller.repeat(() -> FILES_INTERVAL, this::readFiles));
     private volatile @Nullable Operations operations;
 
     private ApiServer(ApiOptions options) throws IOException {
@@ -72,7 +71,7 @@ public final class ApiServer implements AutoCloseable {
         HttpHandler api = new Authenticator(confab, node, tokens, served);
         ApiOptions.Console console = options.console();
         listener.serve(console == null ? api : new ConsoleFiles(console, api));
-        var unused = files.scheduleWithFixedDelay(this::readFiles, 1, 1, TimeUnit.SECONDS);
+        files.start();
         log.info(
                 "[{}] serves the HTTP API at {}://{}",
                 node.cluster().self().id(),
@@ -96,6 +95,6 @@ public final class ApiServer implements AutoCloseable {
             served.close();
         }
         listener.closeAfterAnswers();
-        files.shutdown();
+        files.interrupt();
     }
 }

@@ -73,7 +73,6 @@ final class Waits {
                                     waitsMax + " clients wait on this node already; ask another, or try again later"));
             return;
         }
-        waits.add(wait);
         if (checks == null) {
             checks = thread.scheduleWithFixedDelay(
                     this::checkAll, CHECK_INTERVAL.toNanos(), CHECK_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
@@ -81,6 +80,7 @@ final class Waits {
         }
         ScheduledFuture<?> timer = thread.schedule(() -> ask(wait, true), time.toNanos(), TimeUnit.NANOSECONDS);
         wait.answer.whenComplete((response, failure) -> remove(wait, timer));
+        waits.add(wait);
         wait.call.request().client().gone().thenRunAsync(() -> ask(wait, true), thread);
         askIfChanged(wait, node.replica().state());
     }
@@ -124,8 +124,12 @@ final class Waits {
 
     /** In a new epoch the revision may be lower, so the commit that is awaited is chosen again. */
     private void checkAll() {
-        List.copyOf(waits).forEach(wait -> ask(wait, false));
-        onCommit();
+        try {
+            List.copyOf(waits).forEach(wait -> ask(wait, false));
+            onCommit();
+        } catch (Error e) {
+            // the next check makes up for it; the executor would cancel them all
+        }
     }
 
     private void ask(Wait wait, boolean isLast) {

@@ -3,6 +3,7 @@ package dev.confab.internal.http;
 import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.concurrent.InFlight;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.Shortage;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -122,7 +123,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
             }
         } catch (URISyntaxException e) {
             HttpMessages.refuse(exchange, e);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) {
             exchange.answer.complete(failed(e));
         }
     }
@@ -136,6 +137,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private Response failed(Throwable failure) {
         if (Failures.unwrap(failure) instanceof RejectedExecutionException busy) {
             return handler.refusal(503, String.valueOf(busy.getMessage()));
+        }
+        Shortage shortage = Shortage.of(failure);
+        if (shortage != null) {
+            return handler.refusal(503, shortage.text());
         }
         log.error("an HTTP request could not be answered; please report this", failure);
         return handler.refusal(500, "an error in Confab; this node's log has it");
@@ -156,12 +161,17 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void awaitProgress(Exchange exchange) {
         if (exchange.isBodyAwaited()) {
-            after(limits.timeout(), () -> exchange.refuse(408, "the rest of the body did not come; nothing was done"));
+            after(limits.timeout(), () -> giveUp(exchange, 408, "the rest of the body did not come; nothing was done"));
         } else if (!exchange.answer.isDone()) {
             after(
                     limits.answerTimeout(),
-                    () -> exchange.refuse(503, "the answer took too long; try again in a moment"));
+                    () -> giveUp(exchange, 503, "the answer took too long; try again in a moment"));
         }
+    }
+
+    private void giveUp(Exchange exchange, int status, String reason) {
+        after(limits.timeout(), channel::close); // an Error may have kept an answer from being sent
+        exchange.refuse(status, reason);
     }
 
     /** A client that is not let in keeps no connection. */
@@ -217,9 +227,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     /** Replaces the deadline. */
     private void after(Duration time, Runnable action) {
-        cancelDeadline();
-        deadline =
+        Future<?> next =
                 channel.isActive() ? channel.eventLoop().schedule(action, time.toNanos(), TimeUnit.NANOSECONDS) : null;
+        cancelDeadline();
+        deadline = next;
     }
 
     private void cancelDeadline() {
@@ -257,6 +268,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        hasLastRequest = true; // bytes may be lost, and without heap closing may fail
+        hasSurplusRequest = true;
         log.debug("closing the HTTP connection with {}", channel.remoteAddress(), cause);
         channel.close();
     }

@@ -1,5 +1,6 @@
 package dev.confab.internal.http;
 
+import dev.confab.internal.text.Log;
 import io.netty.channel.Channel;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -18,6 +19,9 @@ final class HttpConnections {
     /** How large the bodies of all requests may be together. */
     static final long RECEIVING_BYTES_MAX = 64 << 20;
 
+    private static final long WARNING_PAUSE_NANOS = 60_000_000_000L;
+    private static final Log log = Log.of(HttpConnections.class);
+
     private final HttpLimits limits;
     private final Set<Channel> fresh = new LinkedHashSet<>();
     private final Set<Channel> idle = new LinkedHashSet<>();
@@ -25,6 +29,7 @@ final class HttpConnections {
     private final IdentityHashMap<byte[], Integer> readers = new IdentityHashMap<>();
     private long sendingBytes;
     private long receivingBytes;
+    private long nextWarningNanos = System.nanoTime();
 
     HttpConnections(HttpLimits limits) {
         this.limits = limits;
@@ -32,6 +37,13 @@ final class HttpConnections {
 
     HttpLimits limits() {
         return limits;
+    }
+
+    void warn(Throwable failure) {
+        if (System.nanoTime() - nextWarningNanos >= 0) {
+            nextWarningNanos = System.nanoTime() + WARNING_PAUSE_NANOS;
+            log.warn("HTTP clients may get no answer; logged at most once a minute", failure);
+        }
     }
 
     /** Adds one that has sent no request yet, or will get no further answer. */

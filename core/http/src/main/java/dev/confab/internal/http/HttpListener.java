@@ -2,6 +2,8 @@ package dev.confab.internal.http;
 
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.concurrent.InFlight;
+import dev.confab.internal.gossip.transport.IoLoop;
+import dev.confab.internal.gossip.transport.ListeningChannel;
 import dev.confab.internal.gossip.transport.ShortLivedThread;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -11,9 +13,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -44,14 +44,13 @@ public final class HttpListener {
     /** Null until {@link #serve}; no connection is accepted before. */
     private volatile @Nullable HttpHandler handler;
 
-    @SuppressWarnings("deprecation") // the only event loop group that Netty 4.1 and 4.2 both have
     private HttpListener(String name, InetSocketAddress address, HttpLimits limits, @Nullable Supplier<SSLEngine> tls) {
         HttpConnections connections = new HttpConnections(limits);
-        this.group = new NioEventLoopGroup(1, new DefaultThreadFactory(name + "-io", true));
+        this.group = IoLoop.start(new DefaultThreadFactory(name + "-io", true), connections::warn);
         this.channels = new DefaultChannelGroup(group.next(), true);
         this.bound = new ServerBootstrap()
                 .group(group)
-                .channel(NioServerSocketChannel.class)
+                .channelFactory(() -> new ListeningChannel(connections::warn))
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES)

@@ -59,6 +59,7 @@ final class HttpListenerTest {
             case "/echo" ->
                 request.body().get().thenApply(body -> Response.line(200, "body " + new String(body, ISO_8859_1)));
             case "/large" -> CompletableFuture.completedFuture(Response.line(200, "x".repeat(LARGE_BYTES)));
+            case "/threads" -> throw new OutOfMemoryError("unable to create native thread");
             case "/broken" -> throw new IllegalStateException("thrown by the test");
             default -> CompletableFuture.completedFuture(Response.line(200, "path " + request.path()));
         };
@@ -87,6 +88,16 @@ final class HttpListenerTest {
 
     private static String rest(Socket socket) throws IOException {
         return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
+    }
+
+    @Test
+    void shouldNameAShortageAndAnswerTheNextRequest() throws IOException {
+        start(NEVER);
+
+        Socket client = send(get("/threads") + get("/live"));
+        client.shutdownOutput();
+
+        assertThat(rest(client)).containsSubsequence("503", "ran out of threads", "200", "path /live");
     }
 
     @Test

@@ -85,8 +85,8 @@ final class Networking {
         this.tokenVerifier = new TokenVerifier(name, options.tokenIssuers());
         this.transport = NodeNetwork.transport(
                 options,
-                local.identity().incarnation(),
-                () -> NodeNetwork.peerIdentity(local),
+                local,
+                threads.supervisor(),
                 hello -> gossiping.isDone() ? gossiping.join().refuse(hello) : Optional.empty());
         this.peerProgress = new PeerProgress(transport.voters());
         this.peerWatches = new ListenerRegistry<>(name.name(), "peers", threads.listeners());
@@ -155,7 +155,7 @@ final class Networking {
             return;
         }
         boolean isReplaceable = options.isReplaceable();
-        discoveryPoller = DiscoveryPoller.start(
+        discoveryPoller = new DiscoveryPoller(
                 options.node(),
                 isReplaceable && discovery instanceof DnsDiscovery dns
                         ? () -> DnsDiscoveryAccess.DNS.get().lookUp(dns)

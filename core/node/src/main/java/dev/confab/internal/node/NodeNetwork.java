@@ -26,13 +26,13 @@ import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.TransportSecurity;
 import dev.confab.internal.state.Rules;
+import dev.confab.internal.supervision.Supervisor;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the transport and the gossip that a node's options and its disk ask for. */
@@ -43,12 +43,13 @@ final class NodeNetwork {
     /** Opens it; a node that listens nowhere gets one inside this process. */
     static Transport transport(
             NodeOptions options,
-            long incarnation,
-            Supplier<PeerIdentity> peerIdentity,
+            LocalState local,
+            Supervisor supervisor,
             Function<Hello, Optional<String>> admission) {
         TransportOptions.Builder builder = TransportOptions.builder(options.cluster(), options.node())
-                .incarnation(incarnation)
-                .peerIdentity(peerIdentity)
+                .incarnation(local.identity().incarnation())
+                .peerIdentity(() -> peerIdentity(local))
+                .supervisor(supervisor)
                 .supportedRules(Rules.NEWEST)
                 .subjectRules(SubjectRules::of)
                 .traffic(SubjectRules::trafficOf)

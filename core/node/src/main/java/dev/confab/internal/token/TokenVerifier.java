@@ -15,6 +15,7 @@ import dev.confab.internal.state.codec.Sha256;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.MissingCode;
 import dev.confab.internal.text.ReleasedText;
+import dev.confab.internal.text.Shortage;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -133,6 +134,8 @@ public final class TokenVerifier implements AutoCloseable {
                     .handle((caller, failure) ->
                             failure == null ? result.complete(caller) : result.completeExceptionally(refusal(failure)));
             return result;
+        } catch (OutOfMemoryError e) {
+            return CompletableFuture.failedFuture(refusal(e));
         } catch (RejectedExecutionException e) {
             return refused(
                     executor.isShutdown()
@@ -199,6 +202,10 @@ public final class TokenVerifier implements AutoCloseable {
 
     /** Drops the message and the cause of an unexpected failure, since they may quote the token. */
     private static InvalidTokenException refusal(Throwable failure) {
+        Shortage shortage = Shortage.of(failure);
+        if (shortage != null) {
+            return new InvalidTokenException(ReleasedText.TOKEN_NOT_VERIFIED.text() + shortage.text());
+        }
         Throwable cause = Failures.unwrap(failure);
         return cause instanceof InvalidTokenException refusal
                 ? refusal

@@ -41,7 +41,7 @@ final class ForwardQueue {
         boolean hasRoom =
                 lastBytes <= bytesMax && batch != null && batch.entries().size() < BroadcastMessage.Range.ENTRIES_MAX;
         if (!isOneWay || !hasRoom) {
-            batch = new Batch(forwardScope, new ArrayList<>());
+            batch = new Batch(forwardScope, new ArrayList<>(1)); // with room, so that no Error leaves it empty
             batches.add(batch);
             lastBytes = entry.bytes().length;
         }

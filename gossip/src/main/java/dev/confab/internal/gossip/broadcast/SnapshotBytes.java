@@ -27,10 +27,10 @@ public final class SnapshotBytes extends OutputStream {
     @Override
     public void write(byte[] bytes, int from, int count) {
         int end = Math.addExact(length, count);
+        while ((long) pages.size() * PAGE_BYTES < end) { // first, so that nothing is written if the heap runs out
+            pages.add(new byte[PAGE_BYTES]);
+        }
         for (int at = from; length < end; ) {
-            if (length % PAGE_BYTES == 0) {
-                pages.add(new byte[PAGE_BYTES]);
-            }
             int fitting = Math.min(end - length, PAGE_BYTES - length % PAGE_BYTES);
             System.arraycopy(bytes, at, pages.get(length / PAGE_BYTES), length % PAGE_BYTES, fitting);
             length += fitting;

@@ -75,13 +75,14 @@ final class MemberTable {
      */
     void put(Member member, long goneNanos) {
         MemberView before = rows.get(member.id());
-        if (before != null) {
-            count(before.member(), -1);
-        }
+        int bucket = bucketOf(member.id());
+        long change = hashOf(member) - (before == null ? 0 : hashOf(before.member()));
         rows.put(
                 member.id(),
                 before == null ? new MemberView(member, null, 0, goneNanos) : before.with(member, goneNanos));
-        count(member, 1);
+        hashes[bucket] += change; // nothing here allocates, so no Error leaves the digest wrong
+        hash += change;
+        living = living + countOf(member) - (before == null ? 0 : countOf(before.member()));
         goneSinceNanos.remove(member.id());
         if (member.state().isGone()) {
             goneSinceNanos.put(member.id(), goneNanos);
@@ -181,12 +182,11 @@ final class MemberTable {
         }
     }
 
-    private void count(Member member, int sign) {
-        if (!member.state().isGone()) {
-            long part = sign * member.stableHash();
-            hashes[bucketOf(member.id())] += part;
-            hash += part;
-            living = living + sign;
-        }
+    private static long hashOf(Member member) {
+        return member.state().isGone() ? 0 : member.stableHash();
+    }
+
+    private static int countOf(Member member) {
+        return member.state().isGone() ? 0 : 1;
     }
 }

@@ -36,7 +36,6 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        context.writeAndFlush(HelloCodec.write(connectionContext.hello()));
         long nanos = connectionContext.options().handshakeTimeout().toNanos();
         deadline = context.executor()
                 .schedule(
@@ -47,6 +46,7 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
                                 null),
                         nanos,
                         TimeUnit.NANOSECONDS);
+        context.writeAndFlush(HelloCodec.write(connectionContext.hello()));
         context.fireChannelActive();
     }
 

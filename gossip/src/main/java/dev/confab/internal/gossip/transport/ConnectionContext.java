@@ -25,7 +25,7 @@ record ConnectionContext(
         ConnectedPeers connected,
         Optional<NodeCertificates> certificates,
         EventLoop loop,
-        KeepAliveTimer keepAliveTimer,
+        KeepAlive.Timer keepAliveTimer,
         Transfers transfers) {
 
     /** What this node says of itself by now. */

@@ -6,22 +6,17 @@ import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.text.Log;
-import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.FixedRecvByteBufAllocator;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.socket.DatagramPacket;
-import io.netty.channel.socket.nio.NioDatagramChannel;
+import io.netty.channel.nio.NioEventLoop;
+import io.netty.channel.nio.NioTask;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
@@ -30,44 +25,37 @@ import java.util.concurrent.RejectedExecutionException;
  * Small one-way messages in sealed datagrams, on the same port number as the connections. What comes is opened, its hello is
  * looked at as on a connection, then it goes to the handler of its subject; whatever does not fit is dropped, counted, and never
  * answered. Lives on the transport thread; {@link #send} is thread-safe.
+ *
+ * <p>It uses the JDK's channel, because Netty's closes the port after an {@code Error}.
  */
-final class DatagramPort {
+@SuppressWarnings("deprecation") // the only way to register a channel that Netty 4.1 and 4.2 both have
+final class DatagramPort implements NioTask<DatagramChannel> {
 
     private static final Log LOG = Log.of(DatagramPort.class);
 
     private final ConnectionContext connectionContext;
     private final DatagramSeals seals;
-    private final Channel channel;
+    private final DatagramChannel channel;
 
-    private DatagramPort(
-            ConnectionContext connectionContext, ClusterSecret secret, InetSocketAddress where, EventLoopGroup group) {
+    /** One byte more than a datagram may have, so that a longer one shows. */
+    private final ByteBuffer received = ByteBuffer.allocateDirect(SealedDatagram.BYTES_MAX + 1);
+
+    /** Binds the port; blocks for as long as that takes. */
+    DatagramPort(ConnectionContext connectionContext, ClusterSecret secret, InetSocketAddress where) {
         this.connectionContext = connectionContext;
         Hello self = connectionContext.self();
         this.seals = new DatagramSeals(secret, self.cluster(), self.advertised(), new SecureRandom());
-        this.channel = bind(where, group);
-    }
-
-    /** Binds the port; blocks for as long as that takes. */
-    static DatagramPort open(
-            ConnectionContext connectionContext, ClusterSecret secret, InetSocketAddress where, EventLoopGroup group) {
-        return new DatagramPort(connectionContext, secret, where, group);
-    }
-
-    private Channel bind(InetSocketAddress where, EventLoopGroup group) {
-        ChannelFuture bound = new Bootstrap()
-                .group(group)
-                .channel(NioDatagramChannel.class)
-                .handler(new Receiver())
-                .bind(where)
-                .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
+        try {
+            this.channel = DatagramChannel.open();
+            channel.bind(where).configureBlocking(false);
+        } catch (IOException e) {
+            close();
             throw new UncheckedIOException(
-                    "cannot take datagrams on UDP port " + where.getPort() + ": "
-                            + bound.cause().getMessage()
+                    "cannot take datagrams on UDP port " + where.getPort() + ": " + e.getMessage()
                             + "; free it, choose another port with listen(...), or leave out the secret to do without",
-                    new IOException(bound.cause()));
+                    e);
         }
-        return bound.channel();
+        ((NioEventLoop) connectionContext.loop()).register(channel, SelectionKey.OP_READ, this);
     }
 
     /** Sends it, and says whether it did: not where it is too long or where the address is a name. It may be lost. */
@@ -101,13 +89,40 @@ final class DatagramPort {
     }
 
     private void write(Address to, InetSocketAddress target, byte[] content) {
-        if (channel.isWritable()) { // else it is lost, as datagrams may be
-            channel.writeAndFlush(new DatagramPacket(Unpooled.wrappedBuffer(seals.seal(to, content)), target));
+        try {
+            channel.send(ByteBuffer.wrap(seals.seal(to, content)), target); // lost if the socket has no room
+        } catch (IOException | RuntimeException | Error e) {
+            onFailure(e);
         }
     }
 
     void close() {
-        channel.close();
+        try {
+            if (channel != null) {
+                channel.close();
+            }
+        } catch (IOException e) {
+            onFailure(e);
+        }
+    }
+
+    /** Called again while more datagrams wait. Must not throw: Netty 4.1 would unregister the channel. */
+    @Override
+    public void channelReady(DatagramChannel ready, SelectionKey key) {
+        try {
+            if (ready.receive(received.clear()) instanceof InetSocketAddress from) {
+                byte[] datagram = new byte[received.position()];
+                received.get(0, datagram);
+                receive(from, datagram);
+            }
+        } catch (IOException | RuntimeException | Error e) {
+            onFailure(e);
+        }
+    }
+
+    @Override
+    public void channelUnregistered(DatagramChannel unregistered, Throwable cause) {
+        close();
     }
 
     private void receive(InetSocketAddress from, byte[] datagram) {
@@ -146,26 +161,11 @@ final class DatagramPort {
         }
     }
 
-    private final class Receiver extends SimpleChannelInboundHandler<DatagramPacket> {
-
-        /** One byte more than a datagram may have, so that a longer one shows; Netty 4.1 knows no common option for it. */
-        @Override
-        public void handlerAdded(ChannelHandlerContext context) {
-            context.channel()
-                    .config()
-                    .setRecvByteBufAllocator(new FixedRecvByteBufAllocator(SealedDatagram.BYTES_MAX + 1));
-        }
-
-        @Override
-        protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
-            byte[] datagram = new byte[packet.content().readableBytes()];
-            packet.content().readBytes(datagram);
-            receive(packet.sender(), datagram);
-        }
-
-        /** As where a peer's port is closed and its machine says so: nothing that a datagram could not be lost to. */
-        @Override
-        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    /** One datagram is lost, for example because there is no route to the peer. */
+    private void onFailure(Throwable cause) {
+        if (cause instanceof Error) {
+            connectionContext.options().vitals().failed(cause);
+        } else {
             LOG.debug("[{}] the UDP port reported {}", connectionContext.node(), cause.toString());
         }
     }

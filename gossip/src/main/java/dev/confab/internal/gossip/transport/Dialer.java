@@ -48,6 +48,10 @@ final class Dialer {
         return dialledConnection;
     }
 
+    boolean isResolving() {
+        return resolver.isBusy();
+    }
+
     /** Behind a gateway another node may answer: only the one that advertises this address counts. */
     private void dialOrigin(
             Address to, InetAddress origin, int attempt, CompletableFuture<DialledConnection> dialledConnection) {
@@ -117,7 +121,7 @@ final class Dialer {
         if (SocketErrors.needsLearning(cause)) {
             SocketErrors.learnRefusal().whenComplete((learned, failure) -> onLoop(fail));
         } else {
-            fail.run();
+            onLoop(fail); // if no socket could be opened, Netty reports that on another thread
         }
     }
 

@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.transport;
 
 import dev.confab.internal.gossip.transport.tls.KeyMaterial;
 import dev.confab.internal.gossip.transport.tls.TlsFailure;
+import dev.confab.internal.text.Shortage;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.io.IOException;
@@ -47,6 +48,6 @@ public final class FailureText {
             return "it does not speak TLS; " + TLS_ON_BOTH_SIDES;
         }
         String message = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
-        return cause instanceof SSLException ? "TLS: " + message : message;
+        return Shortage.textOr(cause, cause instanceof SSLException ? "TLS: " + message : message);
     }
 }

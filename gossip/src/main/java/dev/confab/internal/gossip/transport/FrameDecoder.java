@@ -47,15 +47,22 @@ final class FrameDecoder extends ByteToMessageDecoder {
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         if (isBroken) {
             in.skipBytes(in.readableBytes());
+            var unused = context.close();
         } else if (in.readableBytes() >= Frame.LENGTH_BYTES) {
             decodeFrame(in, out);
         }
     }
 
+    /** Bytes may be lost, so no further frame is read, even if an {@code Error} keeps the next handler from closing. */
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+        isBroken = true;
+        context.fireExceptionCaught(failure);
+    }
+
     private void decodeFrame(ByteBuf in, List<Object> out) {
         long length = in.getUnsignedInt(in.readerIndex());
         if (length < 1 || length > bytesMax) {
-            isBroken = true;
             if (onSkipped == null && isTlsRecord(in.getUnsignedShort(in.readerIndex()))) {
                 throw new UnexpectedTlsException();
             }
@@ -72,7 +79,6 @@ final class FrameDecoder extends ByteToMessageDecoder {
             if (onSkipped != null && e instanceof UnknownMessageException unknown) {
                 onSkipped.accept(unknown);
             } else {
-                isBroken = true;
                 throw e;
             }
         }

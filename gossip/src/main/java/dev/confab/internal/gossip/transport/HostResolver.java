@@ -31,7 +31,7 @@ final class HostResolver {
             return ip != null
                     ? CompletableFuture.completedFuture(new InetAddress[] {InetAddress.getByAddress(host, ip)})
                     : lookUp(host);
-        } catch (UnknownHostException | RejectedExecutionException e) {
+        } catch (UnknownHostException | RejectedExecutionException | OutOfMemoryError e) {
             return CompletableFuture.failedFuture(e);
         }
     }
@@ -41,11 +41,15 @@ final class HostResolver {
         lookups.execute(() -> {
             try {
                 found.complete(InetAddress.getAllByName(host));
-            } catch (UnknownHostException | RuntimeException e) {
+            } catch (UnknownHostException | RuntimeException | OutOfMemoryError e) {
                 found.completeExceptionally(e);
             }
         });
         return found;
+    }
+
+    boolean isBusy() {
+        return lookups.getActiveCount() > 0;
     }
 
     /** A lookup under way cannot be interrupted; its thread is a daemon and ends with it. */

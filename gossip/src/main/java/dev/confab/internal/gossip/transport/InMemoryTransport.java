@@ -47,7 +47,7 @@ public class InMemoryTransport implements Transport {
                 options.incarnation(),
                 PeerIdentity.NONE,
                 options.supportedRules());
-        this.subjectHandlers = new SubjectHandlers(options.node(), options.subjectGuard(), (peer, objection) -> {});
+        this.subjectHandlers = new SubjectHandlers(options, (peer, objection) -> {});
         this.thread = new ScheduledThreadPoolExecutor(
                 1, task -> HostResolver.daemon(task, "confab-" + options.node() + "-io"));
         thread.setRemoveOnCancelPolicy(true);

@@ -164,11 +164,11 @@ final class InboundConnection extends SimpleChannelInboundHandler<Frame> {
     private void write(ChannelHandlerContext context, Frame frame) {
         context.write(frame);
         if (!isFlushDue) {
-            isFlushDue = true;
             onLoopLater(() -> {
                 isFlushDue = false;
                 context.flush();
             });
+            isFlushDue = true;
         }
     }
 
@@ -197,7 +197,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<Frame> {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
         Throwable cause = FailureText.cause(failure);
-        if (cause instanceof IOException) {
+        if (connectionContext.options().reportShortage(cause) || cause instanceof IOException) {
             LOG.debug(
                     "[{}] lost the connection from {}: {}", connectionContext.node(), from.node(), cause.getMessage());
         } else {

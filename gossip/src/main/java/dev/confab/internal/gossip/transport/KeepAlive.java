@@ -4,6 +4,10 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Ends a connection whose other side has fallen silent. TCP alone would keep it for a quarter of an hour, and after a healed
@@ -18,9 +22,9 @@ abstract sealed class KeepAlive extends ChannelDuplexHandler {
     /** {@link TransportOptions#silenceMax} in ticks. */
     static final int SILENCE_TICKS = 4;
 
-    private final KeepAliveTimer timer;
+    private final Timer timer;
 
-    private KeepAlive(KeepAliveTimer timer) {
+    private KeepAlive(Timer timer) {
         this.timer = timer;
     }
 
@@ -53,8 +57,9 @@ abstract sealed class KeepAlive extends ChannelDuplexHandler {
     abstract void onTick(ChannelHandlerContext context);
 
     final void timeOut(ChannelHandlerContext context, int ticks) {
-        timer.remove(this);
         context.fireExceptionCaught(new IOException("nothing was heard for " + timer.millis(ticks) + " ms"));
+        var unused = context.close(); // an Error may have kept the handlers from it
+        timer.remove(this);
     }
 
     /** Expects to hear something after each write. Pings if that is overdue, or if the connection is idle. */
@@ -68,7 +73,7 @@ abstract sealed class KeepAlive extends ChannelDuplexHandler {
         /** Since the last write, not the last read: the listener counts what it hears. */
         private int idleTicks;
 
-        OfDialer(KeepAliveTimer timer) {
+        OfDialer(Timer timer) {
             super(timer);
         }
 
@@ -108,7 +113,7 @@ abstract sealed class KeepAlive extends ChannelDuplexHandler {
         private int owedTicks;
         private int silentTicks;
 
-        OfListener(KeepAliveTimer timer) {
+        OfListener(Timer timer) {
             super(timer);
         }
 
@@ -131,6 +136,38 @@ abstract sealed class KeepAlive extends ChannelDuplexHandler {
             } else if (isPongOwed && ++owedTicks >= PONG_TICKS) {
                 context.channel().writeAndFlush(new Frame.Pong());
             }
+        }
+    }
+
+    /** Passes the tick of the transport to all connections, so that its thread wakes once however many there are. */
+    static final class Timer {
+
+        private final long tickNanos;
+        private final Map<KeepAlive, ChannelHandlerContext> connections =
+                new ConcurrentHashMap<>(); // a tick may remove some
+
+        Timer(Duration silenceMax) {
+            this.tickNanos = Math.max(1, silenceMax.toNanos() / KeepAlive.SILENCE_TICKS);
+        }
+
+        void add(KeepAlive keepAlive, ChannelHandlerContext context) {
+            connections.put(keepAlive, context);
+        }
+
+        void remove(KeepAlive keepAlive) {
+            connections.remove(keepAlive);
+        }
+
+        long millis(int ticks) {
+            return TimeUnit.NANOSECONDS.toMillis(ticks * tickNanos);
+        }
+
+        long tickNanos() {
+            return tickNanos;
+        }
+
+        void tick() {
+            connections.forEach(KeepAlive::onTick);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.transport;
 
 import dev.confab.internal.gossip.transport.TransportException.Kind;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,17 +61,18 @@ final class LocalDelivery {
     }
 
     private void submit(CompletableFuture<?> future, int bytes, Runnable delivery) {
-        budget.reserve(bytes)
-                .ifPresentOrElse(
-                        limit -> fail(future, Kind.NOT_SENT, "the queue to this process is full: " + limit),
-                        () -> execute(future, bytes, delivery));
-    }
-
-    private void execute(CompletableFuture<?> future, int bytes, Runnable delivery) {
-        open.add(future);
-        future.whenComplete((done, failure) -> open.remove(future));
+        Optional<String> limit = budget.reserve(bytes);
+        if (limit.isPresent()) {
+            fail(future, Kind.NOT_SENT, "the queue to this process is full: " + limit.get());
+            return;
+        }
         try {
+            open.add(future);
+            future.whenComplete((done, failure) -> open.remove(future));
             targetThread.execute(delivery);
+        } catch (Error e) {
+            budget.release(bytes);
+            throw e;
         } catch (RejectedExecutionException e) {
             budget.release(bytes);
             fail(future, Kind.NOT_SENT, "the transport is closed");

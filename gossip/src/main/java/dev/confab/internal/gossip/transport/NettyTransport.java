@@ -3,13 +3,13 @@ package dev.confab.internal.gossip.transport;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.transport.TransportException.Kind;
 import dev.confab.internal.gossip.transport.tls.NodeCertificates;
+import dev.confab.internal.supervision.Vitals;
 import dev.confab.internal.text.Log;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.FastThreadLocalThread;
+import io.netty.util.concurrent.SingleThreadEventExecutor;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Clock;
@@ -20,10 +20,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,6 @@ public final class NettyTransport implements Transport {
     private static final Log LOG = Log.of(NettyTransport.class);
     private static final long CLOSE_MILLIS_MAX = 1_500;
 
-    private final EventLoopGroup group;
     private final EventLoop loop;
     private final Thread ioThread;
     private final Channel server;
@@ -53,13 +53,19 @@ public final class NettyTransport implements Transport {
     private final Map<Address, PeerConnections> outbounds = new ConcurrentHashMap<>();
     private final List<Consumer<OutboundConnectionEvent>> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final Vitals vitals;
+    private @Nullable Future<?> ticks; // confined to the transport thread
 
-    private NettyTransport(TransportOptions options, InetSocketAddress listen, EventLoopGroup group) {
-        this.group = group;
-        this.loop = group.next();
+    private NettyTransport(TransportOptions options, InetSocketAddress listen, EventLoop loop) {
+        this.loop = loop;
+        this.vitals = options.vitals();
         this.ioThread = loop.submit(Thread::currentThread).syncUninterruptibly().getNow();
-        AcceptorSlot slot = new AcceptorSlot();
-        this.server = PortBinder.bind(group, listen, options.listen(), slot);
+        this.server = PortBinder.bind(loop, listen, options, new ChannelInitializer<Channel>() {
+            @Override
+            protected void initChannel(Channel channel) {
+                channel.pipeline().addLast(acceptor); // it needs the bound port, so nobody is accepted before it is set
+            }
+        });
         InetSocketAddress bound = (InetSocketAddress) server.localAddress();
         Address advertised = advertised(options, bound.getPort());
         Hello self = new Hello(
@@ -73,11 +79,10 @@ public final class NettyTransport implements Transport {
                 "");
         Rejections rejections = new Rejections(options.node(), System::nanoTime);
         ConnectionFailures failures = new ConnectionFailures(advertised, System::nanoTime);
-        SubjectHandlers subjectHandlers =
-                new SubjectHandlers(options.node(), options.subjectGuard(), (peer, objection) -> {
-                    rejections.count(Rejections.Reason.FORBIDDEN_MESSAGE, peer.advertised(), objection);
-                    failures.onForbiddenMessage(peer.certificate(), objection);
-                });
+        SubjectHandlers subjectHandlers = new SubjectHandlers(options, (peer, objection) -> {
+            rejections.count(Rejections.Reason.FORBIDDEN_MESSAGE, peer.advertised(), objection);
+            failures.onForbiddenMessage(peer.certificate(), objection);
+        });
         this.connectionContext = new ConnectionContext(
                 self,
                 options,
@@ -89,17 +94,23 @@ public final class NettyTransport implements Transport {
                         .map(TlsAccess.TLS.get()::files)
                         .map(files -> new NodeCertificates(options.node(), files, Clock.systemUTC())),
                 loop,
-                new KeepAliveTimer(loop, options.silenceMax()),
+                new KeepAlive.Timer(options.silenceMax()),
                 new Transfers(System::nanoTime));
         this.resolver = new HostResolver("confab-" + options.node() + "-dns");
         this.dialer = new Dialer(connectionContext, resolver);
         this.toSelf = new LocalDelivery(connectionContext::hello, subjectHandlers, loop, loop, options.limits());
         this.datagrams = options.secret()
-                .map(secret -> DatagramPort.open(connectionContext, secret, bound, group))
+                .map(secret -> new DatagramPort(connectionContext, secret, bound))
                 .orElse(null);
         this.acceptor = new Acceptor(connectionContext, this::onHello);
-        slot.acceptor = acceptor;
         server.config().setAutoRead(true);
+        loop.execute(this::scheduleTicks);
+        Throwable ended = new IllegalStateException("its event loop ended"); // only if IoLoop may not guard it
+        ((SingleThreadEventExecutor) loop).addShutdownHook(() -> {
+            if (!isClosed.get()) {
+                vitals.lost(ended);
+            }
+        });
         connectionContext.certificates().ifPresent(own -> own.start(this::reconnectAll));
     }
 
@@ -116,20 +127,38 @@ public final class NettyTransport implements Transport {
 
     private static NettyTransport start(TransportOptions options, InetSocketAddress listen) {
         String name = "confab-" + options.node() + "-io";
-        ThreadFactory threads = task -> daemon(task, name);
-        EventLoopGroup group = oneThread(threads);
+        AtomicReference<NettyTransport> started = new AtomicReference<>();
+        EventLoop loop = IoLoop.start(task -> daemon(task, name), failure -> {
+            options.vitals().failed(failure);
+            Optional.ofNullable(started.get()).ifPresent(NettyTransport::scheduleTicks); // the timer may be lost
+        });
         try {
-            return new NettyTransport(options, listen, group);
-        } catch (RuntimeException e) {
-            group.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly(CLOSE_MILLIS_MAX);
+            started.set(new NettyTransport(options, listen, loop));
+            return started.get();
+        } catch (RuntimeException | Error e) {
+            loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly(CLOSE_MILLIS_MAX);
             throw e;
         }
     }
 
-    /** The way of Netty 4.1, which 4.2 still goes: an application may hold Netty back at 4.1. */
-    @SuppressWarnings("deprecation")
-    private static EventLoopGroup oneThread(ThreadFactory threads) {
-        return new NioEventLoopGroup(1, threads);
+    private void scheduleTicks() {
+        if (ticks != null) {
+            ticks.cancel(false);
+        }
+        vitals.busy();
+        long nanos = connectionContext.keepAliveTimer().tickNanos();
+        ticks = loop.scheduleWithFixedDelay(this::tick, nanos, nanos, TimeUnit.NANOSECONDS);
+    }
+
+    /** Netty's timers and all futures swallow an {@code Error}, so each tick looks for what one may have left undone. */
+    private void tick() {
+        try {
+            vitals.busy(); // never idle: the thread is stalled if the ticks stop
+            outbounds.values().forEach(PeerConnections::repair);
+            connectionContext.keepAliveTimer().tick();
+        } catch (RuntimeException | Error e) {
+            vitals.failed(e);
+        }
     }
 
     private static Thread daemon(Runnable task, String name) {
@@ -359,12 +388,13 @@ public final class NettyTransport implements Transport {
     public void close() {
         if (isClosed.compareAndSet(false, true)) {
             onLoop(this::closeConnections);
+            vitals.close();
             resolver.close();
             connectionContext.certificates().ifPresent(NodeCertificates::close);
-            group.shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
+            loop.shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
         }
         if (!loop.inEventLoop()) {
-            group.terminationFuture().awaitUninterruptibly(CLOSE_MILLIS_MAX + 200);
+            loop.terminationFuture().awaitUninterruptibly(CLOSE_MILLIS_MAX + 200);
             awaitThread();
             outbounds.values().forEach(peer -> peer.shared().sweep());
         }
@@ -388,16 +418,5 @@ public final class NettyTransport implements Transport {
         acceptor.closeAll();
         outbounds.values().forEach(outbound -> outbound.shared().retire(reason));
         toSelf.failAll(reason);
-    }
-
-    /** Stands in for the acceptor until the bound port, and with it this node's hello, is known. */
-    private static final class AcceptorSlot extends ChannelInitializer<Channel> {
-
-        private volatile @Nullable Acceptor acceptor;
-
-        @Override
-        protected void initChannel(Channel channel) {
-            channel.pipeline().addLast(acceptor);
-        }
     }
 }

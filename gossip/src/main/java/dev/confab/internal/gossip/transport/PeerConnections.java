@@ -60,6 +60,11 @@ final class PeerConnections {
         all.forEach(connection -> connection.retire(reason));
     }
 
+    void repair() {
+        shared.repair();
+        dedicated.values().forEach(ReconnectingConnection::repair);
+    }
+
     void greetAgain() {
         shared.greetAgain();
         dedicated.values().forEach(ReconnectingConnection::greetAgain);

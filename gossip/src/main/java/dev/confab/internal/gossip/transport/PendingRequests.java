@@ -4,13 +4,12 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.transport.TransportException.Kind;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.ScheduledFuture;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The requests to one address that await their replies, each with its deadline. Ids are never used twice, so a reply that
@@ -38,6 +37,7 @@ final class PendingRequests {
 
     /** Gives the request its id and starts its deadline, or fails it where too many are open. */
     void open(PendingSend request) {
+        open.remove(request.id); // if an Error has cut the first attempt short
         if (open.size() >= openMax) {
             request.fail(
                     Kind.NOT_SENT, "openRequestsMax to " + to + " is " + openMax + ", needed " + (openMax + 1), null);
@@ -54,42 +54,38 @@ final class PendingRequests {
     }
 
     private void expireAfter(PendingSend request, long nanos) {
-        open.put(request.id, new Open(request, loop.schedule(() -> expire(request.id), nanos, TimeUnit.NANOSECONDS)));
+        open.put(request.id, new Open(request, loop.schedule(() -> expire(request), nanos, TimeUnit.NANOSECONDS)));
     }
 
     void reply(long id, byte[] payload) {
-        Open found = remove(id);
-        if (found != null) {
-            found.request.onReply(payload);
-        }
+        complete(id, request -> request.onReply(payload));
     }
 
     void fail(long id, Kind kind, String message) {
-        Open found = remove(id);
-        if (found != null) {
-            found.request.fail(kind, to + ": " + message, null);
-        }
+        complete(id, request -> request.fail(kind, to + ": " + message, null));
     }
 
     void failAll(String reason) {
-        List<Open> all = new ArrayList<>(open.values());
-        open.clear();
-        for (Open each : all) {
-            each.deadline.cancel(false);
-            each.request.failLost(reason);
+        List.copyOf(open.keySet()).forEach(id -> complete(id, request -> request.failLost(reason)));
+    }
+
+    /** Makes up for the timers that an {@code Error} has cut short. */
+    void expireOverdue() {
+        for (Open each : List.copyOf(open.values())) {
+            if (each.deadline.getDelay(TimeUnit.NANOSECONDS) <= 0) {
+                each.deadline.cancel(false);
+                expire(each.request);
+            }
         }
     }
 
-    private void expire(long id) {
-        Open found = open.remove(id);
-        if (found == null) {
-            return;
-        }
-        long extensionNanos = extensionNanos(found.request);
+    private void expire(PendingSend request) {
+        long extensionNanos = extensionNanos(request);
         if (extensionNanos > 0) {
-            expireAfter(found.request, extensionNanos);
+            expireAfter(request, extensionNanos);
         } else {
-            found.request.failLate("no answer from " + to + " to " + found.request.subject + " within its deadline");
+            request.failLate("no answer from " + to + " to " + request.subject + " within its deadline");
+            open.remove(request.id);
         }
     }
 
@@ -101,11 +97,13 @@ final class PendingRequests {
         return mayWait ? progressNanos + Transfers.STALL.toNanos() - now : 0;
     }
 
-    private @Nullable Open remove(long id) {
-        Open found = open.remove(id);
+    /** Removes the request last, so that it still expires if an {@code Error} comes between. */
+    private void complete(long id, Consumer<PendingSend> outcome) {
+        Open found = open.get(id);
         if (found != null) {
+            outcome.accept(found.request);
             found.deadline.cancel(false);
+            open.remove(id);
         }
-        return found;
     }
 }

@@ -6,10 +6,9 @@ import dev.confab.internal.text.OptionMessage.Name;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -57,10 +56,10 @@ final class PortBinder {
 
     /** Binds, but accepts nobody before the channel is told to read. */
     static Channel bind(
-            EventLoopGroup group, InetSocketAddress where, Address listen, ChannelInitializer<Channel> acceptor) {
+            EventLoopGroup group, InetSocketAddress where, TransportOptions options, ChannelHandler acceptor) {
         ChannelFuture bound = new ServerBootstrap()
                 .group(group)
-                .channel(NioServerSocketChannel.class)
+                .channelFactory(() -> new ListeningChannel(options.vitals()::failed))
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.TCP_NODELAY, true)
@@ -68,7 +67,7 @@ final class PortBinder {
                 .bind(where)
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw cannotBind(listen, bound.cause());
+            throw cannotBind(options.listen(), bound.cause());
         }
         return bound.channel();
     }

@@ -7,6 +7,7 @@ import dev.confab.internal.text.ReleasedText;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -39,6 +40,7 @@ final class ReconnectingConnection {
     private Runnable afterLoss = () -> {};
     private String lastReason = "";
     private long refusedAtNanos;
+    private long dialledAtNanos;
     private long connectedAtNanos;
     private int attempts;
     private @Nullable Throwable dialFailure;
@@ -60,7 +62,7 @@ final class ReconnectingConnection {
         this.backoff = new Backoff(options.backoffMin(), options.backoffMax(), options.random());
         this.pendingRequests =
                 new PendingRequests(to, loop, connectionContext.limits().openRequestsMax(), options::trafficOf);
-        this.outbox = new SendQueue(to, loop, new Budget(connectionContext.limits()), this::onMore);
+        this.outbox = new SendQueue(to, loop, options, this::onMore);
     }
 
     /** Queues the message, or fails its future. */
@@ -92,6 +94,31 @@ final class ReconnectingConnection {
         }
     }
 
+    /** Makes up for a step that an {@code Error} has cut short; does nothing otherwise. */
+    void repair() {
+        Channel last = channel;
+        if (last != null && (state != ConnectionState.CONNECTED || !last.isOpen())) {
+            var unused = last.close();
+            onLost(last, "it was closed");
+        } else if (last == null && state != ConnectionState.DISCONNECTED && !isDialPending()) {
+            dial();
+        }
+        outbox.repair(channel == null || channel.isWritable());
+        pendingRequests.expireOverdue();
+    }
+
+    private boolean isDialPending() {
+        if (dialling == null) {
+            return retry != null && retry.getDelay(TimeUnit.NANOSECONDS) > 0;
+        }
+        if (dialer.isResolving()) { // a lookup has no timeout
+            dialledAtNanos = System.nanoTime();
+        }
+        TransportOptions options = connectionContext.options();
+        Duration max = options.connectTimeout().plus(options.handshakeTimeout());
+        return !dialling.isDone() && System.nanoTime() - dialledAtNanos < max.toNanos();
+    }
+
     /** A slow transfer on this connection goes on, in either direction. */
     void onProgress() {
         pendingRequests.onProgress();
@@ -116,7 +143,8 @@ final class ReconnectingConnection {
     }
 
     private void dial() {
-        retry = null;
+        cancelRetry();
+        dialledAtNanos = System.nanoTime();
         PeerIdentity before = connectionContext.options().peerIdentity().get();
         CompletableFuture<DialledConnection> attempt = dialer.dial(to, attempts++);
         dialling = attempt;
@@ -166,7 +194,9 @@ final class ReconnectingConnection {
         String reasonBefore = lastReason;
         lastReason = String.valueOf(failure.getMessage());
         dialFailure = failure.getCause();
-        if (failure.getCause() instanceof ClientHandshake.HandshakeException) {
+        if (connectionContext.options().reportShortage(failure)) {
+            lastReason = "cannot connect to " + to + ": " + FailureText.describe(failure);
+        } else if (failure.getCause() instanceof ClientHandshake.HandshakeException) {
             connectionContext.failures().onHandshakeFailed(to, lastReason);
         } else {
             connectionContext.failures().onUnreachable(to, lastReason);
@@ -205,9 +235,9 @@ final class ReconnectingConnection {
         if (lost != channel) {
             return;
         }
-        channel = null;
         lastReason = "connection to " + to + " lost: " + reason;
         LOG.debug("[{}] {}", connectionContext.node(), lastReason);
+        channel = null;
         become(ConnectionState.RECONNECTING, lastReason);
         resetAfterStableTime();
         retryAfter(backoff.nextNanos());
@@ -228,6 +258,13 @@ final class ReconnectingConnection {
         retry = loop.schedule(this::dial, nanos, TimeUnit.NANOSECONDS);
     }
 
+    private void cancelRetry() {
+        if (retry != null) {
+            retry.cancel(false);
+            retry = null;
+        }
+    }
+
     /** Tells the other side that this node's identity has changed. */
     void greetAgain() {
         if (channel != null) {
@@ -239,7 +276,7 @@ final class ReconnectingConnection {
     void onHeardFrom(Hello hello) {
         refusal = null;
         backoff.reset();
-        if (retry != null && retry.cancel(false)) {
+        if (retry != null) {
             dial();
         } else if (channel != null && isSuccessor(hello)) {
             channel.close();
@@ -277,9 +314,7 @@ final class ReconnectingConnection {
     void retire(String reason) {
         isRetired = true;
         dialling = null;
-        if (retry != null) {
-            retry.cancel(false);
-        }
+        cancelRetry();
         Channel open = channel;
         channel = null;
         outbox.gather(pendingRequests);

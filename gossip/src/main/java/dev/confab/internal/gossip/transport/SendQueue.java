@@ -21,16 +21,18 @@ final class SendQueue {
 
     private final Address to;
     private final EventLoop loop;
+    private final TransportOptions options;
     private final Budget budget;
     private final Runnable onMore;
     private final Queue<PendingSend> inbox = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isWoken = new AtomicBoolean();
-    private final Queue<PendingSend> waiting = new ArrayDeque<>();
+    private final Queue<PendingSend> waiting = new ConcurrentLinkedQueue<>(); // an ArrayDeque breaks if it cannot grow
 
-    SendQueue(Address to, EventLoop loop, Budget budget, Runnable onMore) {
+    SendQueue(Address to, EventLoop loop, TransportOptions options, Runnable onMore) {
         this.to = to;
         this.loop = loop;
-        this.budget = budget;
+        this.options = options;
+        this.budget = new Budget(options.limits());
         this.onMore = onMore;
     }
 
@@ -60,13 +62,23 @@ final class SendQueue {
         onMore.run();
     }
 
+    /** Makes up for a lost wake-up, and frees the room of lost messages unless the channel still holds many. */
+    void repair(boolean isChannelDrained) {
+        if (!inbox.isEmpty() || !waiting.isEmpty()) {
+            wake();
+        } else if (isChannelDrained) {
+            budget.reset();
+        }
+    }
+
     /** Moves what was offered behind what waits, and starts the deadlines. */
     void gather(PendingRequests pendingRequests) {
-        for (PendingSend next = inbox.poll(); next != null; next = inbox.poll()) {
+        for (PendingSend next = inbox.peek(); next != null; next = inbox.peek()) {
             if (next.isRequest()) {
                 pendingRequests.open(next);
             }
             waiting.add(next);
+            inbox.poll();
         }
     }
 
@@ -99,6 +111,7 @@ final class SendQueue {
             if (write.isSuccess()) {
                 message.onWritten();
             } else {
+                options.reportShortage(write.cause());
                 message.fail(Kind.NOT_SENT, notWritten(write.cause()), write.cause());
             }
         });

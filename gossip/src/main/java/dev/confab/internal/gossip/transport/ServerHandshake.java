@@ -110,7 +110,10 @@ final class ServerHandshake extends SimpleChannelInboundHandler<Frame> {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
         Throwable cause = FailureText.cause(failure);
-        if (FailureText.isHangUp(cause)) { // health checks do that all day: not worth a line
+        if (connectionContext.options().reportShortage(cause)) {
+            settle();
+            context.close();
+        } else if (FailureText.isHangUp(cause)) { // health checks do that all day: not worth a line
             settle();
             LOG.debug(
                     "[{}] {} hung up",

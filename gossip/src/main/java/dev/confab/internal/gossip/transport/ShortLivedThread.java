@@ -81,7 +81,7 @@ public final class ShortLivedThread {
 
         /** Part of the static initializer, for which other threads wait: Netty's initializers have cycles, and two threads could deadlock. */
         private static void initialize() {
-            List<Class<?>> slowToLoad = List.of(
+            List<Class<?>> loadedEarly = List.of(
                     GlobalEventExecutor.class,
                     ByteBufAllocator.class,
                     DefaultChannelId.class,
@@ -89,9 +89,11 @@ public final class ShortLivedThread {
                     NioServerSocketChannel.class,
                     NioSocketChannel.class,
                     ServerBootstrap.class,
-                    Bootstrap.class);
+                    Bootstrap.class,
+                    SocketErrors.class, // these would first be used in a shortage, and then fail for good
+                    TransportException.Kind.class);
             try {
-                for (Class<?> type : slowToLoad) {
+                for (Class<?> type : loadedEarly) {
                     MethodHandles.lookup().ensureInitialized(type);
                 }
             } catch (IllegalAccessException e) {

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
@@ -17,6 +16,7 @@ final class SubjectHandlers {
 
     private static final Log LOG = Log.of(SubjectHandlers.class);
 
+    private final TransportOptions options;
     private final PeerId node;
     private final SubjectGuard guard;
     private final BiConsumer<Hello, String> onForbidden;
@@ -25,9 +25,10 @@ final class SubjectHandlers {
     private final Set<String> skipped = ConcurrentHashMap.newKeySet(); // kinds are single bytes, so there are few
 
     /** @param onForbidden told of each peer that uses a subject against its rule, and why it may not */
-    SubjectHandlers(PeerId node, SubjectGuard guard, BiConsumer<Hello, String> onForbidden) {
-        this.node = node;
-        this.guard = guard;
+    SubjectHandlers(TransportOptions options, BiConsumer<Hello, String> onForbidden) {
+        this.options = options;
+        this.node = options.node();
+        this.guard = options.subjectGuard();
         this.onForbidden = onForbidden;
     }
 
@@ -68,7 +69,9 @@ final class SubjectHandlers {
         } catch (UnknownMessageException e) {
             skipped(from, e);
         } catch (RuntimeException | Error e) {
-            LOG.warn("[{}] the handler of subject={} failed on a message from {}", node, subject, from.node(), e);
+            if (!options.reportShortage(e)) {
+                LOG.warn("[{}] the handler of subject={} failed on a message from {}", node, subject, from.node(), e);
+            }
         }
     }
 
@@ -83,7 +86,7 @@ final class SubjectHandlers {
         }
     }
 
-    /** Returns a future that fails with a {@link TransportException} of kind NO_HANDLER or REMOTE only. */
+    /** Returns a future that fails with a {@link TransportException} of kind NO_HANDLER, REMOTE or, in a shortage, UNANSWERED. */
     CompletableFuture<byte[]> answer(Hello from, String subject, byte[] payload) {
         RequestHandler handler = requestHandlers.get(subject);
         if (handler == null) {
@@ -116,17 +119,13 @@ final class SubjectHandlers {
     }
 
     private TransportException remote(String subject, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = FailureText.cause(failure);
         LOG.debug("[{}] a request of subject={} failed", node, subject, cause);
-        String what = cause == null ? "it replied null" : messageOf(cause);
+        String what = cause == null ? "it replied null" : FailureText.describe(cause);
+        if (options.reportShortage(cause)) { // the handler may have done its work, and a retry may succeed
+            return new TransportException(Kind.UNANSWERED, what);
+        }
         return new TransportException(cause instanceof UnknownMessageException ? Kind.NO_HANDLER : Kind.REMOTE, what);
-    }
-
-    private static String messageOf(Throwable cause) {
-        return cause.getMessage() != null
-                ? cause.getMessage()
-                : cause.getClass().getSimpleName();
     }
 
     private <H> void add(Map<String, H> handlers, String subject, H handler) {

@@ -5,6 +5,9 @@ import dev.confab.gossip.transport.Tls;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.wire.SupportedRules;
+import dev.confab.internal.supervision.Supervisor;
+import dev.confab.internal.supervision.Vitals;
+import dev.confab.internal.text.Shortage;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param backoffMin the pause before the first attempt to reconnect
  * @param backoffMax the longest pause between two attempts to reconnect
  * @param random spreads the attempts to reconnect; used on the transport thread only
+ * @param vitals receives the shortages and stalls of the transport thread
  */
 public record TransportOptions(
         String cluster,
@@ -60,7 +64,8 @@ public record TransportOptions(
         Duration silenceMax,
         Duration backoffMin,
         Duration backoffMax,
-        RandomGenerator random) {
+        RandomGenerator random,
+        Vitals vitals) {
 
     private static final int CLUSTER_BYTES_MAX = 255;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
@@ -77,6 +82,15 @@ public record TransportOptions(
 
     Traffic trafficOf(String subject) {
         return traffic.apply(subject);
+    }
+
+    /** Returns whether a failure is a shortage of this process, and so no peer's fault. Reports that, and classes that it may have broken. */
+    boolean reportShortage(@Nullable Throwable failure) {
+        boolean isShortage = Shortage.of(failure) != null;
+        if (failure != null && (isShortage || Vitals.errorIn(failure) instanceof LinkageError)) {
+            vitals.failed(failure);
+        }
+        return isShortage;
     }
 
     SubjectGuard subjectGuard() {
@@ -104,6 +118,7 @@ public record TransportOptions(
         private Duration silenceMax = Duration.ofSeconds(4);
         private Duration backoffMin = Duration.ofMillis(20);
         private Duration backoffMax = Duration.ofSeconds(2);
+        private Supervisor supervisor = new Supervisor("", System::nanoTime);
 
         private Builder(String cluster, PeerId node) {
             int bytes = cluster.getBytes(StandardCharsets.UTF_8).length;
@@ -209,6 +224,11 @@ public record TransportOptions(
             return this;
         }
 
+        public Builder supervisor(Supervisor value) {
+            this.supervisor = value;
+            return this;
+        }
+
         /** Returns the options. */
         public TransportOptions build() {
             return new TransportOptions(
@@ -231,7 +251,8 @@ public record TransportOptions(
                     silenceMax,
                     backoffMin,
                     backoffMax,
-                    new SplittableRandom());
+                    new SplittableRandom(),
+                    supervisor.watch("the network thread"));
         }
 
         private static Duration requirePositive(String name, Duration value) {

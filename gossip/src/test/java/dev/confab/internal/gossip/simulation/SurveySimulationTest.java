@@ -144,6 +144,21 @@ final class SurveySimulationTest {
         assertThat(answers).containsExactly("second 2");
     }
 
+    @Test
+    void shouldEndARoundWhoseRequestNeverCompletes() {
+        Survey survey = new Survey(PeerId.of("asker"), new Reconnecting(), Runnable::run, network::now);
+        MemberView node = new MemberView(new Member(PeerId.of("n"), new Address("host", 1), 1), null, 0, 0);
+        CompletableFuture<Set<PeerId>> done = survey.ask(List.of(node), "question", new byte[0], (id, answer) -> {});
+        survey.onTick();
+        assertThat(done).isNotDone();
+        assertThat(survey.nanosUntilDue()).isEqualTo(5 * Network.SECOND);
+
+        runUntil(() -> network.now() >= 5 * Network.SECOND);
+        survey.onTick();
+
+        assertThat(done).isCompletedWithValue(Set.of());
+    }
+
     /** The first peer answers, and is replaced, before the request returns. The second answers when the test says so. */
     private static final class Reconnecting extends SimulatedTransport {
         private final CompletableFuture<byte[]> second = new CompletableFuture<>();

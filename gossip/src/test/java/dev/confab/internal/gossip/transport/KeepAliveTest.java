@@ -128,27 +128,29 @@ final class KeepAliveTest {
     }
 
     @Test
-    void shouldRunOneTimerWhileThereAreConnections() {
+    void shouldTickAllConnectionsWithOneTimer() {
         EmbeddedChannel loop = new EmbeddedChannel();
         loop.freezeTime();
-        KeepAliveTimer timer = new KeepAliveTimer(loop.eventLoop(), SILENCE_MAX);
+        KeepAlive.Timer timer = timerOn(loop);
         EmbeddedChannel first = new EmbeddedChannel(new KeepAlive.OfDialer(timer));
         EmbeddedChannel second = new EmbeddedChannel(new KeepAlive.OfDialer(timer));
 
         run(loop, 8);
         assertThat(first.outboundMessages()).containsExactly(PING);
         assertThat(second.outboundMessages()).containsExactly(PING);
-
-        first.close();
-        second.close();
-        run(loop, 1);
-        assertThat(loop.runScheduledPendingTasks()).as("no timer").isEqualTo(-1);
     }
 
-    private static EmbeddedChannel end(Function<KeepAliveTimer, ChannelHandler> keepAlive) {
+    private static KeepAlive.Timer timerOn(EmbeddedChannel channel) {
+        KeepAlive.Timer timer = new KeepAlive.Timer(SILENCE_MAX);
+        long nanos = timer.tickNanos();
+        var unused = channel.eventLoop().scheduleWithFixedDelay(timer::tick, nanos, nanos, TimeUnit.NANOSECONDS);
+        return timer;
+    }
+
+    private static EmbeddedChannel end(Function<KeepAlive.Timer, ChannelHandler> keepAlive) {
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.freezeTime();
-        channel.pipeline().addLast(keepAlive.apply(new KeepAliveTimer(channel.eventLoop(), SILENCE_MAX)));
+        channel.pipeline().addLast(keepAlive.apply(timerOn(channel)));
         return channel;
     }
 

@@ -1,14 +1,15 @@
 package dev.confab.internal.gossip.transport.tls;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.supervision.Poller;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.Shortage;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,15 +85,10 @@ public final class NodeCertificates implements AutoCloseable {
 
     /** File events and modification times miss the symbolic links that Kubernetes swaps, so the content is compared. */
     private void poll() {
-        try {
-            while (true) {
-                TimeUnit.NANOSECONDS.sleep(CHECK_INTERVAL.toNanos());
-                current().checkPair();
-                check();
-            }
-        } catch (InterruptedException e) {
-            LOG.debug("[{}] no longer checks its TLS files", node);
-        }
+        Poller.repeat(() -> CHECK_INTERVAL, () -> {
+            current().checkPair();
+            check();
+        });
     }
 
     /** Only a second failure in a row is a problem: files that are written one after the other do not fit for a moment. */
@@ -130,6 +126,9 @@ public final class NodeCertificates implements AutoCloseable {
             }
             return fault.map(text -> "the certificate " + text);
         } catch (RuntimeException e) { // the JDK's parsers throw several kinds at damaged input
+            if (Shortage.of(e) != null) {
+                throw e;
+            }
             return Optional.of(e instanceof IllegalArgumentException ? String.valueOf(e.getMessage()) : e.toString());
         }
     }

@@ -1,6 +1,7 @@
 package dev.confab.internal.gossip.transport.tls;
 
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.Shortage;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -50,7 +51,7 @@ public final class ServerCertificate {
         } catch (RuntimeException e) { // the JDK's parsers throw several kinds at damaged input
             if (!logged.equals(e.toString())) {
                 logged = e.toString();
-                LOG.warn("the old certificate stays in use: {}", e.getMessage());
+                LOG.warn("the old certificate stays in use: {}", Shortage.textOr(e, String.valueOf(e.getMessage())));
             }
         }
     }

@@ -1,0 +1,24 @@
+package dev.confab.internal.supervision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+final class PollerTest {
+
+    @Test
+    void shouldRepeatAfterErrorsUntilInterrupted() {
+        AtomicInteger runs = new AtomicInteger();
+
+        Poller.repeat(() -> Duration.ZERO, () -> {
+            if (runs.incrementAndGet() < 4) {
+                throw new InternalError("thrown by the test");
+            }
+            Thread.currentThread().interrupt();
+        });
+
+        assertThat(runs).hasValue(4);
+    }
+}
