@@ -54,7 +54,7 @@ final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results
     private final GossipMessenger gossipMessenger;
     private final GossipListener listener;
     private final Links links;
-    private final @Nullable VoterTrust voterTrust;
+    private final @Nullable CertificateTrust voterTrust;
     private @Nullable BroadcastTree broadcastTree;
     private long rosterChanges;
 
@@ -72,8 +72,9 @@ final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results
         this.gossipMessenger = gossipMessenger;
         this.listener = listener;
         this.links = new MeasuredLinks(transport, membership);
-        this.voterTrust =
-                transport.voters().isSet() ? new CertificateTrust(transport, membership, voterFinder, this) : null;
+        this.voterTrust = transport.voters().isSet()
+                ? new CertificateTrust(transport, membership, voterFinder, this, gossipMessenger::run)
+                : null;
         BroadcastOptions limits = BroadcastOptions.of(PUSH_BYTES_MAX, SNAPSHOT_BYTES_MAX);
         this.broadcast = new Broadcast(entries, this, limits, random);
     }
@@ -90,6 +91,9 @@ final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results
     }
 
     void onTick() {
+        if (voterTrust != null) {
+            voterTrust.onTick();
+        }
         broadcast.onTick(gossipMessenger.nanoTime()).forEach(this::send);
     }
 
@@ -173,14 +177,12 @@ final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results
 
     @Override
     public void onSigned(byte @Nullable [] signature) {
-        gossipMessenger.run(
-                () -> broadcast.onSigned(signature, gossipMessenger.nanoTime()).forEach(this::send));
+        broadcast.onSigned(signature, gossipMessenger.nanoTime()).forEach(this::send);
     }
 
     @Override
     public void onVerified(boolean isValid) {
-        gossipMessenger.run(
-                () -> broadcast.onVerified(isValid, gossipMessenger.nanoTime()).forEach(this::send));
+        broadcast.onVerified(isValid, gossipMessenger.nanoTime()).forEach(this::send);
     }
 
     @Override
@@ -192,9 +194,9 @@ final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results
     public BroadcastTree broadcastTree() {
         BroadcastTree known = broadcastTree;
         if (known == null || rosterChanges != membership.changes()) {
-            rosterChanges = membership.changes();
             known = BroadcastTree.of(living());
             broadcastTree = known;
+            rosterChanges = membership.changes();
         }
         return known;
     }

@@ -11,10 +11,16 @@ import dev.confab.internal.text.Log;
 import dev.confab.internal.text.MissingCode;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +35,12 @@ final class CertificateTrust implements VoterTrust {
     /** One signature to make and one to verify. */
     private static final int TASKS_MAX = 2;
 
-    /** Receives the results, on the signing thread. */
+    /** After this time a task counts as failed: an {@code Error} may have lost it or its result. */
+    private static final long TASK_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+    private record Task(long startNanos, Runnable onTimeout) {}
+
+    /** Receives the results, on the node loop. */
     interface Results {
 
         void onSigned(byte @Nullable [] signature);
@@ -44,10 +55,14 @@ final class CertificateTrust implements VoterTrust {
     private final PeerId self;
     private final VoterSignatures signatures;
     private final ThreadPoolExecutor thread;
+    private final Executor loop;
+    private final List<Task> pending = new ArrayList<>(TASKS_MAX);
     private long nextWarningNanos = System.nanoTime();
 
     /** Takes a transport with TLS and names of voters. */
-    CertificateTrust(Transport transport, MembershipEndpoint membership, VoterFinder voterFinder, Results results) {
+    CertificateTrust(
+            Transport transport, MembershipEndpoint membership, VoterFinder voterFinder, Results results, Executor loop) {
+        this.loop = loop;
         this.transport = transport;
         this.membership = membership;
         this.voterFinder = voterFinder;
@@ -87,35 +102,53 @@ final class CertificateTrust implements VoterTrust {
 
     @Override
     public void sign(Head head) {
-        thread.execute(() -> {
-            byte[] signature = null;
+        this.<Optional<byte[]>>start(Optional.empty(), signature -> results.onSigned(signature.orElse(null)), () -> {
             try {
-                signature = signatures.sign(head);
+                return Optional.of(signatures.sign(head));
             } catch (GeneralSecurityException | RuntimeException e) {
                 warn("cannot sign commits with its TLS key", e, "Followers pull them from the voters; replace the key");
-            } finally {
-                results.onSigned(signature);
+                return Optional.empty();
             }
         });
     }
 
     @Override
     public void verify(PeerId from, Head head, byte[] signature) {
-        thread.execute(() -> {
-            boolean isValid = false;
+        start(false, results::onVerified, () -> {
             try {
                 signatures.verify(head, signature);
-                isValid = true;
+                return true;
             } catch (GeneralSecurityException | RuntimeException e) { // the JDK's parsers throw several kinds
                 warn(
                         "refused the signature on commits from " + from,
                         e,
                         "It asks a voter instead; check that node, and that all nodes have the same voters and"
                                 + " authorities");
-            } finally {
-                results.onVerified(isValid);
+                return false;
             }
         });
+    }
+
+    void onTick() {
+        if (!pending.isEmpty() && System.nanoTime() - pending.get(0).startNanos() > TASK_NANOS_MAX) {
+            pending.remove(0).onTimeout().run();
+        }
+    }
+
+    /** Delivers exactly one result, or none if it throws: a second one would be taken for that of the next message. */
+    private <T> void start(T failed, Consumer<T> onResult, Supplier<T> work) {
+        Task task = new Task(System.nanoTime(), () -> onResult.accept(failed));
+        Consumer<T> deliver = result -> loop.execute(() -> {
+            if (pending.remove(task)) {
+                onResult.accept(result);
+            }
+        });
+        try {
+            var unused = thread.submit(() -> deliver.accept(work.get()));
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            deliver.accept(failed);
+        }
+        pending.add(task);
     }
 
     private void warn(String what, Exception cause, String advice) {

@@ -91,10 +91,13 @@ public final class ApiServer implements AutoCloseable {
     @Override
     public void close() {
         Operations served = operations;
-        if (served != null) {
-            served.close();
+        try {
+            if (served != null) {
+                served.close();
+            }
+        } finally { // ending the waits needs a thread
+            listener.closeAfterAnswers();
+            files.interrupt();
         }
-        listener.closeAfterAnswers();
-        files.interrupt();
     }
 }

@@ -1,6 +1,7 @@
 package dev.confab.internal.token;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import dev.confab.access.InvalidTokenException;
 import dev.confab.access.TokenIssuer;
@@ -8,10 +9,12 @@ import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.MissingCode;
 import dev.confab.internal.text.ReleasedText;
+import dev.confab.internal.text.Shortage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Delayed;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
@@ -128,11 +131,12 @@ final class IssuerKeys {
                 return CompletableFuture.completedFuture(signer.get());
             }
         }
+        CompletableFuture<State> read = read(); // first, since it throws if no thread can be started
         if (!waiting.tryAcquire()) {
             throw new InvalidTokenException(ReleasedText.TOKEN_NOT_VERIFIED.text() + WAITING_MAX
                     + " others are waiting for the keys of " + issuer + "; try again");
         }
-        return read().thenApply(fresh -> {
+        return read.thenApply(fresh -> {
             waiting.release();
             return usable(fresh).signerOf(token).orElseThrow(() -> refusal(token, fresh));
         });
@@ -167,10 +171,10 @@ final class IssuerKeys {
         if (reader.isShutdown()) {
             return CompletableFuture.completedFuture(closed());
         }
-        if (nextRead != null) {
-            return nextRead;
+        if (nextRead != null && nextTimeout instanceof Delayed timeout && timeout.getDelay(SECONDS) >= 0) {
+            return nextRead; // otherwise an Error has cut both of its tasks short, and they start again
         }
-        CompletableFuture<State> read = new CompletableFuture<>();
+        CompletableFuture<State> read = nextRead != null ? nextRead : new CompletableFuture<>();
         long delayNanos = Math.max(0, pauseEndNanos - nanoTime.getAsLong());
         Future<?> task = reader.schedule(
                 () -> {
@@ -197,7 +201,7 @@ final class IssuerKeys {
             String reason = keys.problem();
             String problem = reason == null ? null : describe(reason);
             report(replace(known -> new State(keys, nanoTime.getAsLong(), problem)), problem);
-        } catch (IOException | RuntimeException | LinkageError e) {
+        } catch (IOException | RuntimeException | Error e) {
             fail(reason(e));
         }
     }
@@ -246,7 +250,7 @@ final class IssuerKeys {
     /** The JDK's messages need their type: that of an {@code UnknownHostException} is only the host. */
     private static String reason(Throwable e) {
         String message = e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString();
-        return MissingCode.explain(e).orElse(Escapes.line(message));
+        return MissingCode.explain(e).orElse(Shortage.textOr(e, Escapes.line(message)));
     }
 
     void close() {

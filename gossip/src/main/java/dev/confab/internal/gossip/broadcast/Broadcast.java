@@ -149,7 +149,8 @@ public final class Broadcast {
 
     /** Takes the result of {@link VoterTrust#sign}: null if signing failed. */
     public List<OutgoingBroadcast> onSigned(byte @Nullable [] signature, long nowNanos) {
-        return forwardAndPull(new ArrayList<>(pusher.onSigned(signature, nowNanos)), nowNanos);
+        List<OutgoingBroadcast> signed = pusher.onSigned(signature, nowNanos); // before anything is allocated
+        return forwardAndPull(new ArrayList<>(signed), nowNanos);
     }
 
     /** Takes the result of {@link VoterTrust#verify}. */

@@ -49,8 +49,8 @@ final class Pusher {
             ForwardQueue.Batch batch = queue.remove();
             ForwardTargets share = shareOf(batch);
             if (trust != null && beingSigned == null && needsSignature(trust, batch, share)) {
-                beingSigned = batch;
                 trust.sign(batch.lastHead());
+                beingSigned = batch;
             } else {
                 out.addAll(send(batch, share, nowNanos));
             }

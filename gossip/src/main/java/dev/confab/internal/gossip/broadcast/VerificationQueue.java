@@ -62,10 +62,13 @@ final class VerificationQueue {
 
     private void verifyFirst() {
         Waiting first = queue.get(0);
-        trust.verify(
-                first.from().node(),
-                first.signed().message().lastHead(),
-                first.signed().signature());
+        try {
+            Signed signed = first.signed();
+            trust.verify(first.from().node(), signed.message().lastHead(), signed.signature());
+        } catch (Error e) {
+            queue.clear(); // no result will come; the entries are pulled instead
+            throw e;
+        }
     }
 
     private boolean join(int index, Waiting next) {

@@ -117,7 +117,11 @@ final class MemberStates {
     void suspect(PeerId id, ClockReading at) {
         MemberView row = table.get(id);
         if (row != null && isLivingPeer(id)) {
-            take(Update.suspicion(row.member(), self.id()), at, true);
+            Update suspicion = Update.suspicion(row.member(), self.id());
+            if (row.member().state() == MemberState.SUSPECT && !suspicions.containsKey(id)) {
+                follow(suspicion, at); // an Error came between the table and the timer
+            }
+            take(suspicion, at, true);
         }
     }
 
@@ -222,8 +226,9 @@ final class MemberStates {
         }
         // an incarnation at the end of its range cannot be topped: forged or broken, and not worth more than the report
         if (heard.incarnation() < Long.MAX_VALUE) {
-            self = self.reborn(heard.incarnation() + 1);
-            table.put(self, 0);
+            Member reborn = self.reborn(heard.incarnation() + 1);
+            table.put(reborn, 0);
+            self = reborn;
             news.add(Update.of(self));
         }
         boolean isAccusation = heard.address().equals(self.address()) && heard.state() != MemberState.ALIVE;

@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.transport;
 
 import dev.confab.gossip.wire.Address;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
@@ -57,6 +58,12 @@ final class Acceptor extends ChannelInitializer<Channel> {
                     trackInbound(channel, hello);
                     onHello.accept(hello, channel.remoteAddress());
                 }));
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+        connectionContext.options().vitals().failed(failure);
+        var unused = context.close();
     }
 
     private void trackInbound(Channel channel, Hello peer) {

@@ -1,6 +1,7 @@
 package dev.confab.internal.gossip.transport;
 
 import dev.confab.gossip.wire.PeerId;
+import io.netty.channel.Channel;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +22,7 @@ public final class ConnectedPeers {
     private final Map<PeerId, List<Hello>> open = new ConcurrentHashMap<>();
     private final Map<PeerId, Hello> voters = new ConcurrentHashMap<>();
     private final Map<PeerId, OtherNames> otherNames = new ConcurrentHashMap<>();
+    private final Map<Channel, Hello> channels = new ConcurrentHashMap<>();
     private volatile Runnable onVotersChanged = () -> {};
 
     /** A peer that was given other names of voters than this node. */
@@ -76,15 +78,34 @@ public final class ConnectedPeers {
         }
     }
 
+    /** The peer counts as connected until that channel is closed. */
+    void track(Channel channel, Hello peer) {
+        channels.put(channel, peer);
+        onOpened(peer);
+        var unused = channel.closeFuture().addListener(closed -> removeIfClosed(channel, peer));
+    }
+
+    void removeClosed() {
+        channels.forEach(this::removeIfClosed);
+    }
+
+    private void removeIfClosed(Channel channel, Hello peer) {
+        if (!channel.isOpen()) {
+            onClosed(peer);
+            channels.remove(channel);
+        }
+    }
+
     public synchronized void onOpened(Hello peer) {
         List<Hello> hellos = new ArrayList<>(open.getOrDefault(peer.node(), List.of()));
         hellos.add(peer);
         put(peer.node(), hellos);
     }
 
+    @SuppressWarnings("ReferenceEquality") // each connection has its own instance, so a repeated call does no harm
     public synchronized void onClosed(Hello peer) {
         List<Hello> hellos = new ArrayList<>(open.getOrDefault(peer.node(), List.of()));
-        hellos.remove(peer);
+        hellos.removeIf(hello -> hello == peer);
         put(peer.node(), hellos);
     }
 

@@ -67,8 +67,7 @@ record ConnectionContext(
         pipeline.get(FrameDecoder.class)
                 .trust(limits().frameBytesMax(), unknown -> subjectHandlers.skipped(peer, unknown));
         if (certificates.isPresent() && !peer.node().equals(node())) {
-            connected.onOpened(peer);
-            pipeline.channel().closeFuture().addListener(closed -> connected.onClosed(peer));
+            connected.track(pipeline.channel(), peer);
         }
     }
 }

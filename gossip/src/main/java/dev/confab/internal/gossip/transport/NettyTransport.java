@@ -155,6 +155,7 @@ public final class NettyTransport implements Transport {
         try {
             vitals.busy(); // never idle: the thread is stalled if the ticks stop
             outbounds.values().forEach(PeerConnections::repair);
+            connectionContext.connected().removeClosed();
             connectionContext.keepAliveTimer().tick();
         } catch (RuntimeException | Error e) {
             vitals.failed(e);
