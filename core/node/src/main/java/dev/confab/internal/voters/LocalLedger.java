@@ -9,6 +9,7 @@ import dev.confab.internal.journal.RealDisk;
 import dev.confab.internal.leader.CommitPublisher;
 import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.NodeOptions;
+import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.raft.LedgerOptions;
 import dev.confab.internal.raft.MemoryLedger;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +38,7 @@ final class LocalLedger {
     private final CommitPublisher commitPublisher;
     private final VoterOnlyTransport voterTransport;
     private volatile @Nullable Ledger ledger;
-    private volatile Supplier<Optional<String>> diskFailure = Optional::empty;
-    private boolean isClosing;
+    private @Nullable Ledger closing;
 
     /** Those who invited this node last, for as long as it is no member: its files may know older voters, their leader not. */
     private List<VoterId> hosts = List.of();
@@ -73,12 +72,12 @@ final class LocalLedger {
 
     /** What is wrong with the disk under it; absent while nothing is. Thread-safe. */
     Optional<String> failure() {
-        return diskFailure.get();
+        return ledger instanceof ReopeningLedger reopening ? reopening.failure() : Optional.empty();
     }
 
     /** Whether one that this node left is not closed yet: one directory is no place for two. */
     boolean isClosing() {
-        return isClosing;
+        return closing != null;
     }
 
     /**
@@ -92,7 +91,7 @@ final class LocalLedger {
         Ledger opened = directory == null ? inMemory() : onDisk(directory, voters, record, onOpened);
         ledger = opened;
         commitPublisher.ledger(opened, context.epochOfVoters());
-        context.route().opened(opened, self());
+        connect();
         if (directory == null) {
             onOpened.accept(opened.voters());
         }
@@ -127,26 +126,32 @@ final class LocalLedger {
 
     /** Ends this node's part in the agreement. Closing may take long and is done elsewhere. */
     void leave() {
-        Ledger own = ledger;
+        closing = ledger == null ? closing : ledger;
         ledger = null;
-        diskFailure = Optional::empty; // whatever is wrong under it, nothing depends on it any more
         hosts = List.of();
-        voterTransport.admit(List.of());
+        connect();
+    }
+
+    /** Lets the other parts use the present ledger, and closes the one that was left. Idempotent. */
+    void connect() {
+        Ledger own = ledger;
+        Ledger left = closing;
         if (own != null) {
+            context.route().opened(own, self());
+        } else {
+            voterTransport.admit(List.of());
             commitPublisher.ledger(null, 0);
             context.route().closed();
-            isClosing = true;
-            context.threads().disk().run(() -> close(own), Duration.ZERO);
+        }
+        if (left != null) {
+            context.threads().disk().run(() -> close(left), Duration.ZERO);
         }
     }
 
     /** What it told before its end is behind it on the loop by then. */
     private void close(Ledger left) {
-        try {
-            left.close();
-        } finally {
-            context.threads().loop().execute(() -> isClosing = false);
-        }
+        left.close();
+        context.threads().loop().execute(() -> closing = closing == left ? null : closing);
     }
 
     private Ledger inMemory() {
@@ -157,6 +162,7 @@ final class LocalLedger {
 
     private Ledger onDisk(DataDirectory place, List<VoterId> voters, FoundingRecord record, Consumer<Voters> onOpened) {
         NodeOptions options = context.options();
+        NodeThreads threads = context.threads();
         long epoch = context.epochOfVoters();
         LedgerOptions ledgerOptions = new LedgerOptions(
                 place.ledger(),
@@ -165,7 +171,7 @@ final class LocalLedger {
                 options.electionTimeout(),
                 options.heartbeatInterval());
         voterTransport.admit(voters);
-        ReopeningLedger.Opener opener = onDiskFailure -> {
+        ReopeningLedger.Opener opener = raftThreads -> {
             place.save(); // who does not know who it is must not vote
             place.requireLedger();
             Ledger opened = RaftLedger.start(
@@ -176,25 +182,18 @@ final class LocalLedger {
                     peer -> addressOf(peer, place, record),
                     context.clock(),
                     commitPublisher,
-                    onDiskFailure);
-            writeDownThatThereIsOne(place, epoch, opened);
-            context.threads().loop().execute(() -> onOpened.accept(opened.voters()));
-            return opened;
+                    raftThreads);
+            try {
+                place.saveThatThereIsALedger(epoch);
+                threads.loop().execute(() -> onOpened.accept(opened.voters()));
+                return opened;
+            } catch (RuntimeException | Error e) {
+                opened.close();
+                throw e;
+            }
         };
-        ReopeningLedger reopening = ReopeningLedger.startLater(
-                options.node(), opener, context.threads().disk()::run);
-        diskFailure = reopening::failure;
-        return reopening;
-    }
-
-    /** Else it would be left running, and the next be opened beside it. */
-    private static void writeDownThatThereIsOne(DataDirectory place, long epoch, Ledger opened) {
-        try {
-            place.saveThatThereIsALedger(epoch);
-        } catch (RuntimeException e) {
-            opened.close();
-            throw e;
-        }
+        return new ReopeningLedger(
+                options.node(), opener, threads.disk()::run, threads.supervisor(), threads::isLoopStalled);
     }
 
     /**

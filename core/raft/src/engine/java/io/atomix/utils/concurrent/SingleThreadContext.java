@@ -1,10 +1,12 @@
 package io.atomix.utils.concurrent;
 
 import dev.confab.internal.concurrent.SerialExecutor;
+import dev.confab.internal.raft.engine.RaftThreads;
 import io.atomix.utils.logging.ContextualLoggerFactory;
 import io.atomix.utils.logging.LoggerContext;
 import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 
 /**
@@ -20,8 +22,18 @@ public class SingleThreadContext extends AbstractThreadContext {
 
     @SuppressWarnings("this-escape") // no task runs before the constructor has returned
     public SingleThreadContext(ThreadFactory factory) {
-        this.executor = SerialExecutor.start(factory, failure -> log.error("a task of the engine failed; please report this", failure));
-        ((AtomixThread) executor.thread()).setContext(this);
+        this.executor = SerialExecutor.start(factory, failure -> {
+            if (!RaftThreads.report(Thread.currentThread(), failure)) {
+                log.error("a task of the engine failed; please report this", failure);
+            }
+        });
+        try {
+            ((AtomixThread) executor.thread()).setContext(this);
+            RaftThreads.adopt(this);
+        } catch (Error e) {
+            executor.endNow();
+            throw e;
+        }
     }
 
     /** The executor below, for those who want to know when it has nothing left to do. */
@@ -29,9 +41,18 @@ public class SingleThreadContext extends AbstractThreadContext {
         return executor;
     }
 
+    public boolean isIdle() {
+        return LockSupport.getBlocker(executor.thread()) == executor;
+    }
+
     @Override
     public void execute(Runnable task) {
-        executor.execute(task);
+        try {
+            executor.execute(task);
+        } catch (Error e) { // the caller may be a future, which would swallow it
+            RaftThreads.report(executor.thread(), e);
+            throw e;
+        }
     }
 
     @Override

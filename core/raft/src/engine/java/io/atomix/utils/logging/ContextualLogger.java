@@ -1,6 +1,7 @@
 package io.atomix.utils.logging;
 
 import dev.confab.internal.raft.RateLimitedLog;
+import dev.confab.internal.raft.engine.RaftThreads;
 import io.atomix.storage.StorageException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -33,6 +34,9 @@ public class ContextualLogger extends DelegatingLogger {
 
         @Override
         public Object invoke(Object proxy, Method method, Object[] call) throws ReflectiveOperationException {
+            if (call != null && call[call.length - 1] instanceof Throwable caught && RaftThreads.report(Thread.currentThread(), caught)) {
+                return null; // the engine would go on after an Error that reached it inside an exception
+            }
             return switch (method.getName()) {
                 case "trace" -> delegate.isTraceEnabled() ? log(method, call, delegate::trace) : null;
                 case "debug", "info", "warn" -> delegate.isDebugEnabled() ? log(method, call, delegate::debug) : null;

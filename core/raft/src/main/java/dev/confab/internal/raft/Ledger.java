@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -65,6 +66,16 @@ public interface Ledger extends AutoCloseable {
      * what was said once stays true, it only grows old.
      */
     Optional<ConfirmedHead> confirmedHead();
+
+    /** False while it waits to be opened, and so hears of no leader. */
+    default boolean isOpen() {
+        return true;
+    }
+
+    /** The voters whose ledgers have not answered this leader for some time; none if this voter does not lead. */
+    default Set<VoterId> silentVoters() {
+        return Set.of();
+    }
 
     /** The present term; 0 where there is none. */
     long term();

@@ -23,6 +23,7 @@ public final class MemoryLedger implements Ledger {
     private final Proposer proposer;
     private final ProposalGate gate;
     private volatile boolean isClosed;
+    private boolean wasCutShort; // confined to the executor
 
     /** Applies on that executor, which must run one task at a time and in order. */
     public MemoryLedger(PeerId self, Clock clock, Executor thread, LedgerListener listener) {
@@ -32,7 +33,7 @@ public final class MemoryLedger implements Ledger {
                 ThreadLocalRandom.current().nextLong(),
                 clock,
                 System::nanoTime,
-                entry -> CompletableFuture.runAsync(() -> stateMachine.apply(entry), thread),
+                entry -> CompletableFuture.runAsync(() -> apply(entry), thread),
                 () -> {},
                 TimeoutScale.NONE);
         this.gate = new ProposalGate(stateMachine, proposer, clock);
@@ -113,6 +114,15 @@ public final class MemoryLedger implements Ledger {
     public void close() {
         isClosed = true;
         proposer.failAll("this node was closed; the batch may be applied");
+    }
+
+    private void apply(byte[] entry) {
+        if (wasCutShort) {
+            stateMachine.rollBack();
+        }
+        wasCutShort = true;
+        stateMachine.apply(entry);
+        wasCutShort = false;
     }
 
     private final class Host implements ReplicatedStateMachine.Host {

@@ -49,6 +49,10 @@ public final class MissingLeader {
         }
     }
 
+    public boolean isOverdue() {
+        return isTold;
+    }
+
     private boolean isElecting() {
         return context.getRole() == RaftServer.Role.FOLLOWER || context.getRole() == RaftServer.Role.CANDIDATE;
     }

@@ -115,12 +115,10 @@ public final class Proposer {
      */
     boolean onTick() {
         Duration timeout = idleEntryMax;
-        if (!giveUpIfOlderThan(timeout)) {
-            return false;
-        }
-        idleEntryMax = timeout.multipliedBy(2);
-        sendNext();
-        return true;
+        boolean hasGivenUp = giveUpIfOlderThan(timeout);
+        idleEntryMax = hasGivenUp ? timeout.multipliedBy(2) : timeout;
+        sendNext(); // also if an Error has cut the last call short
+        return hasGivenUp;
     }
 
     /** The entry under way is still being transferred, so its timeouts begin again. */
@@ -180,19 +178,21 @@ public final class Proposer {
             if (underWay != null || waiting.isEmpty()) {
                 return;
             }
-            next = take();
-            underWay = next;
+            next = nextEntry();
             entry = encode(next);
+            underWay = next;
+            for (int i = 0; i < next.proposals().size(); i++) { // last, so that an Error loses none
+                waiting.removeFirst();
+            }
         }
         append.apply(entry).whenComplete((taken, failure) -> onReturn(next, failure));
     }
 
-    private UnderWay take() {
+    private UnderWay nextEntry() {
         List<Proposal> together = new ArrayList<>();
         int count = 0;
         int bytes = 0;
-        while (!waiting.isEmpty()) {
-            Proposal proposal = waiting.getFirst();
+        for (Proposal proposal : waiting) {
             count += proposal.count();
             bytes += proposal.bytes();
             boolean fits = count <= Ledger.BATCH_ITEMS_MAX && bytes <= Ledger.BATCH_BYTES_MAX;
@@ -200,7 +200,7 @@ public final class Proposer {
                     && (!fits || proposal.isStamped() != together.get(0).isStamped())) {
                 break;
             }
-            together.add(waiting.removeFirst());
+            together.add(proposal);
         }
         progressNanos = nanoTime.getAsLong();
         return new UnderWay(++lastNumber, together);

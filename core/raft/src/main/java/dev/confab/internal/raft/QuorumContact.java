@@ -11,6 +11,7 @@ import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.AppendResponse;
 import io.atomix.protocols.raft.protocol.RaftRequest;
 import io.atomix.protocols.raft.protocol.RaftResponse;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,12 +46,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QuorumContact implements RaftGuard {
 
+    /** A member that has answered no request for so long is silent. Scaled by {@link TimeoutScale}. */
+    static final Duration SILENCE = Duration.ofSeconds(10);
+
     private final GuardedRaftContext context;
     private final EngineState engine;
     private final ReplicationProgress progress;
     private final Supplier<Head> applied;
     private final LongSupplier nanoTime;
     private final Map<MemberId, Long> confirmedNanos = new HashMap<>();
+    private final Map<MemberId, Long> unansweredSinceNanos = new HashMap<>();
     private final Set<Set<MemberId>> electorates = new HashSet<>();
     private @Nullable RaftRequest saying;
     private long sayingNanos;
@@ -59,6 +65,7 @@ public final class QuorumContact implements RaftGuard {
     private boolean isSettled;
     private long firstCommitted;
     private volatile @Nullable ConfirmedHead last;
+    private volatile Set<VoterId> silent = Set.of();
 
     /** @param applied how far the state machine has come; never behind what it acknowledged; thread-safe */
     public QuorumContact(GuardedRaftContext context, Supplier<Head> applied, LongSupplier nanoTime) {
@@ -74,6 +81,11 @@ public final class QuorumContact implements RaftGuard {
         return Optional.ofNullable(last);
     }
 
+    /** As {@link Ledger#silentVoters}. Thread-safe. */
+    public Set<VoterId> silent() {
+        return silent;
+    }
+
     /** Before the request can be on its way: a time that is too early is never wrong. */
     @Override
     public GuardDecision say(MemberId to, RaftRequest request) {
@@ -85,21 +97,26 @@ public final class QuorumContact implements RaftGuard {
 
     @Override
     public void said(MemberId to, RaftRequest request, CompletableFuture<RaftResponse> answer) {
-        if (request instanceof AppendRequest append && append == saying) {
+        if (request == saying) {
             long sentNanos = sayingNanos;
+            unansweredSinceNanos.putIfAbsent(to, sentNanos);
             answer.whenCompleteAsync(
-                    (given, failure) -> answered(to, append, given, sentNanos), context.getThreadContext());
+                    (given, failure) -> answered(to, request, given, sentNanos), context.getThreadContext());
         }
     }
 
-    private void answered(MemberId from, AppendRequest append, @Nullable RaftResponse given, long sentNanos) {
-        boolean isInTerm = given instanceof AppendResponse response
+    private void answered(MemberId from, RaftRequest request, @Nullable RaftResponse given, long sentNanos) {
+        if (given != null) {
+            unansweredSinceNanos.remove(from);
+        }
+        boolean isInTerm = request instanceof AppendRequest append
+                && given instanceof AppendResponse response
                 && response.status() == RaftResponse.Status.OK
                 && response.succeeded()
                 && response.term() == append.term()
                 && isLeaderOf(append.term());
         if (isInTerm) {
-            enter(append.term());
+            enter(engine.term());
             confirmedNanos.merge(from, sentNanos, (known, now) -> now - known > 0 ? now : known);
         }
     }
@@ -108,8 +125,11 @@ public final class QuorumContact implements RaftGuard {
     public void onTick() {
         if (!isLeaderOf(engine.term())) {
             last = null;
+            silent = Set.of();
+            unansweredSinceNanos.clear();
             return;
         }
+        silent = unansweredSinceNanos.isEmpty() ? Set.of() : findSilent(nanoTime.getAsLong());
         enter(engine.term());
         noteVoters();
         if ((!isSettled || confirmedIndex != votersIndex) && progress.isConfirmed()) {
@@ -122,6 +142,15 @@ public final class QuorumContact implements RaftGuard {
         if (isSettled && hasApplied()) {
             speak(nanoTime.getAsLong());
         }
+    }
+
+    private Set<VoterId> findSilent(long now) {
+        Duration patience = TimeoutScale.of(context.getElectionTimeout()).apply(SILENCE);
+        unansweredSinceNanos.keySet().retainAll(progress.voters());
+        return unansweredSinceNanos.entrySet().stream()
+                .filter(since -> now - since.getValue() > patience.toNanos())
+                .map(since -> VoterId.of(since.getKey()))
+                .collect(Collectors.toSet());
     }
 
     private void speak(long now) {

@@ -11,6 +11,7 @@ import dev.confab.internal.raft.engine.GuardedRaftContext;
 import dev.confab.internal.raft.engine.IdleCheck;
 import dev.confab.internal.raft.engine.KnownVoters;
 import dev.confab.internal.raft.engine.LedgerType;
+import dev.confab.internal.raft.engine.RaftThreads;
 import dev.confab.internal.raft.guard.EngineDefect;
 import dev.confab.internal.raft.storage.AcknowledgedPositionStore;
 import dev.confab.internal.raft.storage.ConfigurationFile;
@@ -37,7 +38,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -53,7 +53,7 @@ public final class RaftLedger implements Ledger {
 
     private final VoterId self;
     private final LedgerListener listener;
-    private final Consumer<Throwable> onDiskFailure;
+    private final RaftThreads threads;
     private final Proposer proposer;
     private final ProposalGate gate;
     private final ReplicatedStateMachine stateMachine;
@@ -64,7 +64,9 @@ public final class RaftLedger implements Ledger {
     private final KnownVoters voters;
     private final IdleCheck idleCheck;
     private Led led = new Led(Optional.empty(), false);
-    private boolean isClosed;
+    private long nextHandoverNanos = System.nanoTime();
+    private int handovers;
+    private volatile boolean isClosed;
 
     /** Who led when it was looked at last, and whether that was this voter. Confined to the engine's thread. */
     private record Led(Optional<PeerId> leader, boolean isHere) {}
@@ -76,12 +78,12 @@ public final class RaftLedger implements Ledger {
             Function<PeerId, Optional<Address>> addresses,
             Clock clock,
             LedgerListener listener,
-            Consumer<Throwable> onDiskFailure,
+            RaftThreads threads,
             UnaryOperator<AcknowledgedPositionStore> positionStores,
             Set<EngineDefect> leftOut) {
         this.self = self;
         this.listener = listener;
-        this.onDiskFailure = onDiskFailure;
+        this.threads = threads;
         // before the engine, whose disk may fail while it is put together: the host tells the proposer
         this.proposer = new Proposer(
                 ThreadLocalRandom.current().nextLong(),
@@ -93,8 +95,8 @@ public final class RaftLedger implements Ledger {
         Host host = new Host();
         this.stateMachine = new ReplicatedStateMachine(self.node().name(), host, listener);
         this.gate = new ProposalGate(stateMachine, proposer, clock);
-        this.engine = new Engine(
-                self, options, transport, addresses, new LedgerType(stateMachine), host, positionStores, leftOut);
+        LedgerType type = new LedgerType(stateMachine);
+        this.engine = new Engine(self, options, transport, addresses, type, host, threads, positionStores, leftOut);
         GuardedRaftContext context = engine.context();
         this.leadershipTransfer =
                 new LeadershipTransfer(transport, addresses, context, () -> proposed.get() == 0, engine::forgetLeader);
@@ -108,8 +110,7 @@ public final class RaftLedger implements Ledger {
      * not, it listens to them until their leader makes it a member. Otherwise it goes on with what the directory says.
      * Blocks on the disk, not on others; a leader is elected when a majority is there.
      *
-     * @param onDiskFailure told once when the disk fails under the running voter, which has stepped down by then; close
-     *     it and start another
+     * @param threads new ones; they report when this voter has stepped down after a disk failure or an {@code Error}
      * @throws java.io.UncheckedIOException where the disk fails before
      * @throws IllegalStateException where the directory does not say any more who votes and no other voter is named
      */
@@ -121,18 +122,8 @@ public final class RaftLedger implements Ledger {
             Function<PeerId, Optional<Address>> addresses,
             Clock clock,
             LedgerListener listener,
-            Consumer<Throwable> onDiskFailure) {
-        return start(
-                self,
-                voters,
-                options,
-                transport,
-                addresses,
-                clock,
-                listener,
-                onDiskFailure,
-                stored -> stored,
-                Set.of());
+            RaftThreads threads) {
+        return start(self, voters, options, transport, addresses, clock, listener, threads, stored -> stored, Set.of());
     }
 
     /**
@@ -146,12 +137,12 @@ public final class RaftLedger implements Ledger {
             Function<PeerId, Optional<Address>> addresses,
             Clock clock,
             LedgerListener listener,
-            Consumer<Throwable> onDiskFailure,
+            RaftThreads threads,
             UnaryOperator<AcknowledgedPositionStore> positionStores,
             Set<EngineDefect> leftOut) {
         RuntimeCheck.checkJdkUnsupported(self, voters);
         RaftLedger ledger = new RaftLedger(
-                self, options, transport, addresses, clock, listener, onDiskFailure, positionStores, leftOut);
+                self, options, transport, addresses, clock, listener, threads, positionStores, leftOut);
         boolean hasLostTheVoters = ledger.engine.hasLostTheVoters();
         boolean isFounder = voters.contains(self) && !hasLostTheVoters;
         // Written down in place of the lost list, an earlier disk of this node would make these files seem that disk's.
@@ -193,19 +184,20 @@ public final class RaftLedger implements Ledger {
         try {
             CompletableFuture<?> started = isFounder ? engine.bootstrap(first) : engine.listen(first);
             started.whenComplete((done, failure) -> {
-                if (failure != null && isMember() && !closed()) {
+                threads.stopIfError(failure);
+                if (failure != null && !threads.isStopped() && isMember() && !isClosed) {
                     listener.onFailure(failure);
                 }
             });
+            voters.begin();
+            engine.open();
+            boolean isOnlyVoter = voters.now().voting().equals(List.of(self));
+            if (isOnlyVoter || isFounder && self.equals(Collections.min(first))) {
+                engine.run(new FirstElection(engine.context())::stand);
+            }
         } catch (RuntimeException | Error e) {
             close();
             throw e;
-        }
-        voters.begin();
-        engine.open();
-        boolean isOnlyVoter = voters.now().voting().equals(List.of(self));
-        if (isOnlyVoter || isFounder && self.equals(Collections.min(first))) {
-            engine.run(new FirstElection(engine.context())::stand);
         }
     }
 
@@ -219,9 +211,17 @@ public final class RaftLedger implements Ledger {
             proposed.decrementAndGet();
             return CompletableFuture.failedFuture(new NotTakenException("this leader hands over", null));
         }
-        CompletableFuture<List<Answer>> answers = gate.propose(caller, items);
-        CompletableFuture<List<Answer>> counted = answers.whenComplete((all, failure) -> proposed.decrementAndGet());
-        return answers.isDone() ? answers : counted; // a refusal stays unwrapped
+        try {
+            CompletableFuture<List<Answer>> answers = gate.propose(caller, items);
+            var counted = answers.whenComplete((all, failure) -> {
+                proposed.decrementAndGet();
+                threads.stopIfError(failure);
+            });
+            return answers.isDone() ? answers : counted; // a refusal stays unwrapped
+        } catch (OutOfMemoryError e) { // the count and the session's numbers may be wrong now
+            threads.stopIfError(e);
+            throw e;
+        }
     }
 
     @Override
@@ -264,6 +264,11 @@ public final class RaftLedger implements Ledger {
     @Override
     public Optional<ConfirmedHead> confirmedHead() {
         return isLeader() ? engine.confirmedHead() : Optional.empty();
+    }
+
+    @Override
+    public Set<VoterId> silentVoters() {
+        return engine.silentVoters();
     }
 
     @Override
@@ -310,13 +315,19 @@ public final class RaftLedger implements Ledger {
     }
 
     @Override
-    public void close() {
-        synchronized (this) {
-            if (isClosed) {
-                return;
-            }
-            isClosed = true;
+    public synchronized void close() {
+        isClosed = true;
+        if (threads.isStopped()) {
+            threads.awaitEnd(Duration.ofSeconds(CLOSE_SECONDS_MAX));
+        } else {
+            stepDown();
         }
+        engine.close();
+        changes.close();
+        proposer.failAll("this node was closed; the batch may be committed");
+    }
+
+    private void stepDown() {
         CompletableFuture<Void> stopped = new CompletableFuture<>();
         engine.run(() -> {
             changes.end("this node was closed; the change may still happen");
@@ -330,9 +341,6 @@ public final class RaftLedger implements Ledger {
         } catch (ExecutionException | TimeoutException e) {
             log.warn("[{}] the ledger did not stop within {} s and is closed as it is", self, CLOSE_SECONDS_MAX);
         }
-        engine.close();
-        changes.close();
-        proposer.failAll("this node was closed; the batch may be committed");
     }
 
     /** By the engine itself, whose start fails if it hears meanwhile that it was replaced: {@link #voters} follows a tick later. */
@@ -349,8 +357,17 @@ public final class RaftLedger implements Ledger {
         engine.onStuck();
     }
 
-    private synchronized boolean closed() {
-        return isClosed;
+    /** Tries the other voters in turn, since one that is stalled too starts no election. Logs nothing: the log may be what blocks. */
+    private void handOverIfStalled(long nowNanos) {
+        if (isLeader() && threads.isStalled() && nowNanos - nextHandoverNanos >= 0) {
+            List<VoterId> voting = voters().voting();
+            VoterId heir = voting.get(Math.floorMod(handovers++, voting.size()));
+            if (!heir.equals(self) && !silentVoters().contains(heir)) {
+                Duration deadline = engine.context().getElectionTimeout();
+                nextHandoverNanos = nowNanos + 5 * deadline.toNanos(); // it takes no writes during a try
+                var unused = handOver(heir::equals, deadline);
+            }
+        }
     }
 
     private void lookWhoLeads() {
@@ -375,6 +392,7 @@ public final class RaftLedger implements Ledger {
                 voters.look();
             }
             lookWhoLeads();
+            handOverIfStalled(System.nanoTime());
             // A heartbeat after a resignation would make the voters refuse the successor.
             if (!leadershipTransfer.hasResigned() && engine.slowReplication().onTick()) {
                 proposer.onProgress();
@@ -396,14 +414,15 @@ public final class RaftLedger implements Ledger {
 
         @Override
         public void onOtherVoters(Voters others) {
-            onDiskFailure.accept(new VotersChangedException(others));
+            threads.askToReopen(new VotersChangedException(others));
         }
 
         /** What was not acknowledged may be lost. */
         @Override
         public void onDiskFailure(IOException cause) {
+            threads.stop();
+            threads.askToReopen(cause);
             proposer.failAll("the disk failed; the batch may be committed");
-            onDiskFailure.accept(cause);
         }
 
         @Override

@@ -2,24 +2,29 @@ package dev.confab.internal.raft;
 
 import dev.confab.access.Denial;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.raft.engine.RaftThreads;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.access.MissingRight;
+import dev.confab.internal.supervision.Supervisor;
+import dev.confab.internal.supervision.Vitals;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.MissingCode;
+import dev.confab.internal.text.Shortage;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A voter that comes back by itself when its disk does. After a failure of the disk (full, broken, read-only) it steps down:
+ * A voter that comes back by itself after a failure of the disk (full, broken, read-only) or an {@code Error}. It steps down:
  * nothing that was not forced is trusted, the files are closed, and the ledger is opened anew from what is really there, now
  * and then until that works. The cluster goes on without it meanwhile, and reads go on everywhere. Thread-safe.
  */
@@ -33,28 +38,25 @@ public final class ReopeningLedger implements Ledger {
     private final PeerId self;
     private final Opener opener;
     private final BiConsumer<Runnable, Duration> later;
+    private final Supervisor supervisor;
+    private final BooleanSupplier isLoopStalled;
+    private final Vitals vitals;
+    private final Runnable repair = this::reopenIfFailed;
     private @Nullable Ledger current;
-    private @Nullable Ledger newest;
-    private @Nullable String failure;
+    private volatile @Nullable Ledger newest;
+    private volatile @Nullable RaftThreads threads; // of the last try, even if that failed
+    private volatile @Nullable String failure;
+    private @Nullable Throwable failedBy; // the first failure since the last try began
+    private boolean isOpening = true; // a try is scheduled or running
     private Voters lastVoters = Voters.NONE;
     private boolean isClosed;
     private volatile boolean isStopped; // also for a ledger that is opened later
 
-    /** Opens the ledger. Blocks on the disk. */
+    /** Opens the ledger. Blocks on the disk, and throws if that fails. */
     @FunctionalInterface
     public interface Opener {
 
-        /**
-         * @param onDiskFailure to be called when the disk fails later
-         * @throws RuntimeException where the disk fails now
-         */
-        Ledger open(Consumer<Throwable> onDiskFailure);
-    }
-
-    private ReopeningLedger(PeerId self, Opener opener, BiConsumer<Runnable, Duration> later) {
-        this.self = self;
-        this.opener = opener;
-        this.later = later;
+        Ledger open(RaftThreads threads);
     }
 
     /**
@@ -63,14 +65,24 @@ public final class ReopeningLedger implements Ledger {
      *
      * @param later runs a task after a delay, on a thread that may block on the disk
      */
-    public static ReopeningLedger startLater(PeerId self, Opener opener, BiConsumer<Runnable, Duration> later) {
-        ReopeningLedger ledger = new ReopeningLedger(self, opener, later);
-        later.accept(ledger::tryAgain, Duration.ZERO);
-        return ledger;
+    public ReopeningLedger(
+            PeerId self,
+            Opener opener,
+            BiConsumer<Runnable, Duration> later,
+            Supervisor supervisor,
+            BooleanSupplier isLoopStalled) {
+        this.self = self;
+        this.opener = opener;
+        this.later = later;
+        this.supervisor = supervisor;
+        this.isLoopStalled = isLoopStalled;
+        this.vitals = supervisor.watch("the ledger");
+        supervisor.addRepair(repair);
+        later.accept(this::tryAgain, Duration.ZERO);
     }
 
-    /** What is wrong with the disk, or which code is missing; absent while all is well. */
-    public synchronized Optional<String> failure() {
+    /** What is wrong with the disk, or which code is missing. A shortage is reported to the supervisor instead. */
+    public Optional<String> failure() {
         return Optional.ofNullable(failure);
     }
 
@@ -114,6 +126,16 @@ public final class ReopeningLedger implements Ledger {
     }
 
     @Override
+    public boolean isOpen() {
+        return current().isPresent();
+    }
+
+    @Override
+    public Set<VoterId> silentVoters() {
+        return current().map(Ledger::silentVoters).orElse(Set.of());
+    }
+
+    @Override
     public long term() {
         return current().map(Ledger::term).orElse(0L);
     }
@@ -152,15 +174,13 @@ public final class ReopeningLedger implements Ledger {
 
     @Override
     public void close() {
-        Ledger open;
         synchronized (this) {
             isClosed = true;
-            open = newest; // also one that has failed and waits to be replaced
             current = null;
         }
-        if (open != null) {
-            open.close();
-        }
+        supervisor.removeRepair(repair);
+        vitals.close();
+        closeNewest();
     }
 
     private synchronized Optional<Ledger> current() {
@@ -171,37 +191,107 @@ public final class ReopeningLedger implements Ledger {
         return CompletableFuture.failedFuture(new NotLeaderException(null));
     }
 
-    /** Opens without a lock, for it may take long; one at a time, for the next try is asked for by the one before. */
-    private void open() {
-        Attempt attempt = new Attempt();
-        Ledger opened = null;
+    /** Runs without a lock, for it may take long. Old threads could still write to the files, so it waits for their end. */
+    private void tryAgain() {
         try {
-            opened = opener.open(attempt::onDiskFailure);
-        } catch (RuntimeException | Error e) {
-            Optional<String> missing = MissingCode.explain(e);
-            if (missing.isPresent()) {
-                giveUp(missing.get(), e);
-                return;
+            closeNewest();
+            RaftThreads old = threads;
+            if ((old == null || old.awaitEnd(PAUSE)) && beginTry()) {
+                open();
             }
-            attempt.onDiskFailure(e);
+        } catch (RuntimeException | Error e) {
+            onFailure(e);
+        } finally {
+            synchronized (this) {
+                isOpening = false;
+            }
         }
-        attempt.take(opened);
+        reopenIfFailed();
+    }
+
+    private void closeNewest() {
+        try {
+            Optional.ofNullable(newest).ifPresent(Ledger::close);
+        } catch (RuntimeException e) {
+            log.warn("[{}] the ledger did not close cleanly", self, e);
+            Optional.ofNullable(threads).ifPresent(RaftThreads::close);
+        }
+    }
+
+    private synchronized boolean beginTry() {
+        newest = null;
+        failedBy = null;
+        return !isClosed;
+    }
+
+    private void open() {
+        RaftThreads fresh = new RaftThreads(supervisor, isLoopStalled, this::onFailure);
+        threads = fresh;
+        try {
+            newest = opener.open(fresh);
+        } catch (RuntimeException | Error e) {
+            fresh.close();
+            if (Shortage.of(e) != null || MissingCode.explain(e).isEmpty()) {
+                throw e;
+            }
+            giveUp(e);
+            return;
+        }
+        boolean hadFailed = vitals.isBroken() || failure != null;
+        if (!publish()) {
+            closeNewest();
+        } else if (hadFailed) {
+            log.info("[{}] the ledger is open, this voter takes part again", self);
+        }
+    }
+
+    private synchronized boolean publish() {
+        if (failedBy == null && !isClosed) {
+            current = newest;
+            failure = null;
+            vitals.repaired();
+        }
+        return current != null;
     }
 
     /** Another try would fail too: the JVM does not link a class twice. */
-    private synchronized void giveUp(String missing, Throwable cause) {
-        failure = "this voter cannot run: " + missing;
+    private void giveUp(Throwable cause) {
+        failure = "this voter cannot run: " + MissingCode.explain(cause).orElseThrow();
+        vitals.repaired();
+        vitals.failed(cause); // a loss, if an initializer has failed
         log.error("[{}] {}. Then restart it with the same data directory; reads go on", self, failure, cause);
     }
 
-    private void tryAgain() {
-        if (!isOver()) {
-            open();
+    /** Steps down before it allocates. The caller may be the engine's thread, so the ledger is closed elsewhere. */
+    private void onFailure(Throwable cause) {
+        synchronized (this) {
+            current = null;
+            boolean isKnown = failedBy != null || isClosed;
+            failedBy = isKnown ? failedBy : cause;
+            if (Vitals.errorIn(cause) != null || Shortage.of(cause) != null) {
+                vitals.broke(cause); // the repair follows
+                return;
+            } else if (isKnown) {
+                return;
+            }
         }
+        vitals.repaired();
+        if (cause instanceof VotersChangedException) {
+            log.info("[{}] reopening the ledger: {}", self, cause.getMessage());
+        } else {
+            if (failure == null) {
+                log.warn("[{}] {}. This voter steps down and keeps trying, reads go on", self, describe(cause));
+            }
+            failure = describe(cause);
+        }
+        reopenIfFailed();
     }
 
-    private synchronized boolean isOver() {
-        return isClosed;
+    private synchronized void reopenIfFailed() {
+        if (failedBy != null && !isOpening && !isClosed) {
+            later.accept(this::tryAgain, failedBy instanceof VotersChangedException ? Duration.ZERO : PAUSE);
+            isOpening = true;
+        }
     }
 
     /** Adds advice to I/O errors only: other causes, such as missing files, bring their own. */
@@ -209,88 +299,5 @@ public final class ReopeningLedger implements Ledger {
         boolean isIoError = cause instanceof IOException || cause.getCause() instanceof IOException;
         return "the disk under the ledger failed: " + cause.getMessage()
                 + (isIoError ? "; free or repair the disk" : "");
-    }
-
-    /** One opening of the ledger, until its disk fails. */
-    private final class Attempt {
-
-        private @Nullable Ledger mine;
-        private boolean isOpen;
-        private boolean hasFailed;
-        private Duration pause = PAUSE;
-
-        /** The opening is over; null where it failed. What failed meanwhile is replaced from here, not before. */
-        private void take(@Nullable Ledger opened) {
-            boolean isToBeReplaced;
-            boolean isTooLate;
-            synchronized (ReopeningLedger.this) {
-                mine = opened;
-                isOpen = true;
-                isTooLate = isClosed;
-                isToBeReplaced = hasFailed && !isClosed;
-                newest = opened;
-                if (!hasFailed && !isClosed) {
-                    current = opened;
-                    sayThatTheDiskIsBack();
-                }
-            }
-            if (isTooLate && opened != null) {
-                opened.close();
-            } else if (isToBeReplaced) {
-                later.accept(this::replace, pause);
-            }
-        }
-
-        private void sayThatTheDiskIsBack() {
-            if (failure != null) {
-                log.info("[{}] the disk is back, this voter takes part again", self);
-                failure = null;
-            }
-        }
-
-        /** Called on the engine's thread, which must not wait for its own end: the ledger is closed elsewhere. */
-        private void onDiskFailure(Throwable cause) {
-            boolean isToBeReplaced;
-            synchronized (ReopeningLedger.this) {
-                if (hasFailed || isClosed) {
-                    return;
-                }
-                hasFailed = true;
-                isToBeReplaced = isOpen;
-                current = null;
-                if (cause instanceof VotersChangedException) {
-                    pause = Duration.ZERO;
-                    log.info("[{}] reopening the ledger: {}", self, cause.getMessage());
-                } else if (failure == null) {
-                    log.warn(
-                            "[{}] the disk under the ledger failed: {}; this voter steps down and tries again every {} s,"
-                                    + " reads go on. Free or repair the disk",
-                            self,
-                            cause.getMessage(),
-                            PAUSE.toSeconds());
-                }
-                if (!(cause instanceof VotersChangedException)) {
-                    failure = describe(cause);
-                }
-            }
-            if (isToBeReplaced) {
-                later.accept(this::replace, pause);
-            }
-        }
-
-        private void replace() {
-            Ledger broken;
-            synchronized (ReopeningLedger.this) {
-                broken = mine;
-            }
-            try {
-                if (broken != null) {
-                    broken.close();
-                }
-            } catch (RuntimeException e) {
-                log.warn("[{}] the ledger with the failed disk did not close cleanly", self, e);
-            }
-            tryAgain();
-        }
     }
 }

@@ -7,14 +7,18 @@ import dev.confab.internal.raft.storage.SnapshotFrame;
 import dev.confab.internal.state.Applied;
 import dev.confab.internal.state.BatchItem;
 import dev.confab.internal.state.ClusterSettings;
+import dev.confab.internal.state.CommandParts;
+import dev.confab.internal.state.DecidedRequests;
 import dev.confab.internal.state.NewerRulesException;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.StateMachine;
 import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.state.access.MissingRight;
+import dev.confab.internal.supervision.Vitals;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.MissingCode;
+import dev.confab.internal.text.Shortage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -26,8 +30,8 @@ import java.util.Optional;
  * out of snapshots. Knows nothing of the engine. Confined to the ledger's thread, but for {@link #isPoisoned} and
  * {@link #head}.
  *
- * <p>It never throws at the engine, which would log the exception and skip the entry, and the copies would part ways. An
- * error poisons it: it applies nothing any more and says so.
+ * <p>It throws no exception at the engine, which would log it and skip the entry, and the copies would part ways. A failure poisons it:
+ * it applies nothing any more and says so. Only the {@code Error} of a shortage is passed on; then discard it, or {@link #rollBack}.
  */
 public final class ReplicatedStateMachine {
 
@@ -212,15 +216,28 @@ public final class ReplicatedStateMachine {
         host.onPoisoned();
     }
 
+    /**
+     * Goes back to the last whole entry. It forgets what it decided, and so refuses requests that may have been committed. Only for a ledger
+     * without a log and other voters.
+     */
+    void rollBack() {
+        machine = new StateMachine(state, new DecidedRequests(), new CommandParts(), machine.position());
+        machine.requests().restoreFloor(state.revision());
+        grantedGroups.invalidate();
+        listener.onJump(state);
+    }
+
     public void poison(String what, Throwable cause) {
+        Error error = Vitals.errorIn(cause);
+        if (error != null && Shortage.of(cause) != null) {
+            throw error;
+        }
         isPoisoned = true;
         Optional<String> missing = MissingCode.explain(cause);
         String reason = what + missing.map(text -> ": " + text).orElse("");
-        String advice = cause instanceof OutOfMemoryError
-                ? "Restart the node with more heap"
-                : missing.isPresent()
-                        ? "Restart it with the same data directory"
-                        : "Stop the node, move its data directory away and start it again";
+        String advice = missing.isPresent()
+                ? "Restart it with the same data directory"
+                : "Stop the node, move its data directory away and start it again";
         log.error("[{}] {}; this voter takes no further part. {}", node, reason, advice, cause);
         host.onPoisoned();
         listener.onFailure(new IllegalStateException(reason, cause));

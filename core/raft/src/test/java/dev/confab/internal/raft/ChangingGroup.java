@@ -107,7 +107,7 @@ final class ChangingGroup implements AutoCloseable {
         LedgerOptions options = LedgerFixtures.options(directory(id), electionTimeout, Duration.ofMillis(80));
         ReopeningLedger ledger = OpenedLedgers.start(
                 id.node(),
-                onDiskFailure -> RaftLedger.start(
+                threads -> RaftLedger.start(
                         id,
                         voters,
                         options,
@@ -115,7 +115,7 @@ final class ChangingGroup implements AutoCloseable {
                         this::addressOf,
                         Clock.systemUTC(),
                         listener,
-                        onDiskFailure,
+                        threads,
                         stored -> stored,
                         leftOut),
                 (task, delay) -> new Thread(task, "reopen-" + id).start());
@@ -123,7 +123,7 @@ final class ChangingGroup implements AutoCloseable {
     }
 
     /** A ledger that is opened anew takes the subjects over, see {@code VoterOnlyTransport}. */
-    private static Transport reusable(Transport transport) {
+    static Transport reusable(Transport transport) {
         Map<String, Object> handlers = new ConcurrentHashMap<>();
         return (Transport) Proxy.newProxyInstance(
                 Transport.class.getClassLoader(), new Class<?>[] {Transport.class}, (proxy, method, arguments) -> {

@@ -7,6 +7,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.transport.InMemoryNetwork;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.journal.Position;
+import dev.confab.internal.raft.engine.RaftThreads;
 import dev.confab.internal.raft.storage.AcknowledgedPositionStore;
 import dev.confab.internal.raft.storage.DiskGuard;
 import dev.confab.internal.raft.storage.RaftFiles;
@@ -59,7 +60,7 @@ final class FailedStartTest {
                             peer -> Optional.empty(),
                             Clock.systemUTC(),
                             new RecordingListener(),
-                            failure -> {}))
+                            LedgerFixtures.threads(failure -> {})))
                     .hasMessageContaining("No space");
         }
 
@@ -72,6 +73,7 @@ final class FailedStartTest {
     void shouldTellOfADiskThatFailsWhileTheEngineIsPutTogether() {
         // given
         List<Throwable> told = new ArrayList<>();
+        RaftThreads threads = LedgerFixtures.threads(told::add);
 
         // when
         try (Transport transport = new InMemoryNetwork().start("test", A)) {
@@ -83,8 +85,12 @@ final class FailedStartTest {
                             peer -> Optional.empty(),
                             Clock.systemUTC(),
                             new RecordingListener(),
-                            told::add,
-                            this::failing,
+                            threads,
+                            stored -> {
+                                failing(stored);
+                                assertThat(threads.isStopped()).isTrue();
+                                return stored;
+                            },
                             Set.of()))
                     .hasMessageContaining("failed before");
         }
@@ -114,7 +120,7 @@ final class FailedStartTest {
                             peer -> Optional.empty(),
                             Clock.systemUTC(),
                             listener,
-                            failure -> {})) {
+                            LedgerFixtures.threads(failure -> {}))) {
                 ledger.learn(new Voters(9, 9, List.of(new Voters.Seat(other, true)), true));
                 ledger.describe().thenCompose(first -> ledger.describe()).join(); // two turns of the engine
             }
@@ -123,9 +129,8 @@ final class FailedStartTest {
         assertThat(listener.failures).isEmpty();
     }
 
-    private AcknowledgedPositionStore failing(AcknowledgedPositionStore stored) {
+    private void failing(AcknowledgedPositionStore stored) {
         disk.hasNoSpaceFor(".tmp");
         assertThatThrownBy(() -> stored.settle(new Position(1, 1))).isInstanceOf(StorageException.class);
-        return stored;
     }
 }

@@ -85,15 +85,16 @@ public final class GuardedEngine implements AutoCloseable {
             }
         };
         LedgerType type = new LedgerType(new ReplicatedStateMachine(SELF.id(), host, new RecordingListener()));
+        RaftThreads threads = LedgerFixtures.threads(failure -> {});
         RaftFiles files = RaftFiles.open(options, new DiskGuard(failure -> {}));
-        context = new GuardedRaftContext(
+        context = threads.build(() -> new GuardedRaftContext(
                 SELF,
                 new RaftMembership(self, NOWHERE),
                 messages,
                 files,
                 new DefaultPrimitiveTypeRegistry(List.of(type)),
-                new RaftThreads(SELF.id()),
-                Set.of(leftOut));
+                threads,
+                Set.of(leftOut)));
         context.setElectionTimeout(ELECTION_TIMEOUT);
         context.setHeartbeatInterval(HEARTBEAT);
         raftGuards = new RaftGuards(context, positionStore, files.log(), nanos::get, Set.of(leftOut));

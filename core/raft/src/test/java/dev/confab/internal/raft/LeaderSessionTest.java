@@ -106,6 +106,7 @@ final class LeaderSessionTest {
                 peer -> Optional.empty(),
                 new LedgerType(new ReplicatedStateMachine(SELF.name(), new Nobody(), new RecordingListener())),
                 new Nobody(),
+                LedgerFixtures.threads(failure -> {}),
                 stored -> stored,
                 Set.of());
     }

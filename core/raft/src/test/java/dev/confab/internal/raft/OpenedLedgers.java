@@ -1,6 +1,7 @@
 package dev.confab.internal.raft;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.supervision.Supervisor;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -13,12 +14,13 @@ final class OpenedLedgers {
     /** @param later gets every task but the first */
     static ReopeningLedger start(PeerId self, ReopeningLedger.Opener opener, BiConsumer<Runnable, Duration> later) {
         AtomicBoolean isFirst = new AtomicBoolean(true);
-        return ReopeningLedger.startLater(self, opener, (task, delay) -> {
+        BiConsumer<Runnable, Duration> firstAtOnce = (task, delay) -> {
             if (isFirst.getAndSet(false)) {
                 task.run();
             } else {
                 later.accept(task, delay);
             }
-        });
+        };
+        return new ReopeningLedger(self, opener, firstAtOnce, new Supervisor("test", System::nanoTime), () -> false);
     }
 }

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,6 +72,23 @@ final class QuorumContactTest {
         applied = new Head(HEAD.epoch(), 6, Chain.EMPTY);
 
         assertThat(look().map(ConfirmedHead::head)).contains(applied);
+    }
+
+    @Test
+    void shouldReportAVoterAsSilentUntilItAnswers() {
+        settle();
+        ask(B, 1, 100).completeExceptionally(new IllegalStateException("not a voter at the moment"));
+        look();
+        assertThat(quorumContact.silent()).isEmpty();
+
+        long later = TimeUnit.DAYS.toNanos(1);
+        CompletableFuture<RaftResponse> answer = ask(B, 1, later);
+        look();
+        assertThat(quorumContact.silent()).containsExactly(VoterId.of(B));
+
+        answer.complete(no(1));
+        look();
+        assertThat(quorumContact.silent()).isEmpty();
     }
 
     @Test

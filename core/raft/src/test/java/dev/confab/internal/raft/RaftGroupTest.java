@@ -74,7 +74,7 @@ final class RaftGroupTest {
                         this::addressOf,
                         Clock.systemUTC(),
                         listener,
-                        listener::onFailure));
+                        LedgerFixtures.threads(listener::onFailure)));
     }
 
     private void stop(int number) {

@@ -49,7 +49,7 @@ final class RaftLedgerTest extends LedgerContract {
                 peer -> Optional.empty(),
                 Clock.systemUTC(),
                 told,
-                told::onFailure);
+                LedgerFixtures.threads(told::onFailure));
     }
 
     @AfterEach
@@ -157,7 +157,7 @@ final class RaftLedgerTest extends LedgerContract {
                 peer -> Optional.empty(),
                 Clock.systemUTC(),
                 new VotersOnly(told::add),
-                failure -> {});
+                LedgerFixtures.threads(failure -> {}));
 
         // then
         try {

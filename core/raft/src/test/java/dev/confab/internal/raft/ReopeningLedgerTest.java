@@ -3,13 +3,18 @@ package dev.confab.internal.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.raft.engine.RaftThreads;
+import dev.confab.internal.supervision.Supervisor;
+import io.atomix.utils.concurrent.AtomixThreadFactory;
+import io.atomix.utils.concurrent.SingleThreadContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class ReopeningLedgerTest {
@@ -27,7 +32,7 @@ class ReopeningLedgerTest {
         assertThat(ledger.isLeader()).isTrue();
 
         // when
-        opened.get(0).onDiskFailure.accept(new IOException("No space left on device"));
+        opened.get(0).threads.askToReopen(new IOException("No space left on device"));
 
         // then
         assertThat(ledger.isLeader()).isFalse();
@@ -60,8 +65,8 @@ class ReopeningLedgerTest {
         start();
 
         // when
-        opened.get(0).onDiskFailure.accept(new IOException("EIO"));
-        opened.get(0).onDiskFailure.accept(new IOException("EIO"));
+        opened.get(0).threads.askToReopen(new IOException("EIO"));
+        opened.get(0).threads.askToReopen(new IOException("EIO"));
 
         // then
         assertThat(later).hasSize(1);
@@ -71,7 +76,7 @@ class ReopeningLedgerTest {
     void shouldLeaveNothingOpenWhenItIsClosedBeforeTheDiskIsBack() {
         // given
         ReopeningLedger ledger = start();
-        opened.get(0).onDiskFailure.accept(new IOException("EIO"));
+        opened.get(0).threads.askToReopen(new IOException("EIO"));
 
         // when
         ledger.close();
@@ -91,11 +96,11 @@ class ReopeningLedgerTest {
         // when
         ReopeningLedger ledger = OpenedLedgers.start(
                 SELF,
-                onDiskFailure -> {
-                    Fake fake = new Fake(onDiskFailure);
+                threads -> {
+                    Fake fake = new Fake(threads);
                     opened.add(fake);
                     if (opened.size() == 1) {
-                        onDiskFailure.accept(new IOException("EIO"));
+                        threads.askToReopen(new IOException("EIO"));
                     }
                     return fake;
                 },
@@ -113,10 +118,10 @@ class ReopeningLedgerTest {
         // when
         OpenedLedgers.start(
                 SELF,
-                onDiskFailure -> {
-                    onDiskFailure.accept(new IOException("EIO"));
+                threads -> {
+                    threads.askToReopen(new IOException("EIO"));
                     assertThat(later).isEmpty();
-                    return open(onDiskFailure);
+                    return open(threads);
                 },
                 (task, delay) -> later.add(task));
 
@@ -129,7 +134,7 @@ class ReopeningLedgerTest {
         // given
         ReopeningLedger ledger = start();
         opened.get(0).onClose = new IllegalStateException("failed to close");
-        opened.get(0).onDiskFailure.accept(new IOException("EIO"));
+        opened.get(0).threads.askToReopen(new IOException("EIO"));
 
         // when
         onOpen = new OutOfMemoryError("unable to create native thread");
@@ -151,31 +156,67 @@ class ReopeningLedgerTest {
         assertThat(later).isEmpty();
     }
 
+    @Test
+    void shouldNameALackOfDescriptorsInsteadOfTheDisk() {
+        Supervisor supervisor = new Supervisor("test", System::nanoTime);
+        var ledger = new ReopeningLedger(SELF, this::open, (task, delay) -> later.add(task), supervisor, () -> false);
+
+        onOpen = new UncheckedIOException(new IOException("votes: Too many open files"));
+        later.remove().run();
+
+        assertThat(ledger.failure()).isEmpty();
+        assertThat(supervisor.problem().orElseThrow()).contains("descriptors").doesNotContain("disk");
+        assertThat(later).hasSize(1);
+    }
+
+    @Test
+    void shouldNotReopenWhileAnOldThreadRuns() {
+        start();
+        RaftThreads threads = opened.get(0).threads;
+        CompletableFuture<Void> stopped = new CompletableFuture<>();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        threads.build(() -> new SingleThreadContext(new AtomixThreadFactory())).execute(() -> {
+            threads.stop();
+            threads.askToReopen(new IOException("EIO"));
+            stopped.complete(null);
+            released.join();
+        });
+        stopped.join();
+
+        later.remove().run();
+        released.complete(null);
+        assertThat(opened).hasSize(1);
+
+        assertThat(threads.awaitEnd(Duration.ofSeconds(20))).isTrue();
+        later.remove().run();
+        assertThat(opened).hasSize(2);
+    }
+
     private ReopeningLedger start() {
         return OpenedLedgers.start(SELF, this::open, (task, delay) -> later.add(task));
     }
 
-    private Ledger open(Consumer<Throwable> onDiskFailure) {
+    private Ledger open(RaftThreads threads) {
         if (onOpen instanceof Error error) {
             throw error;
         }
         if (onOpen instanceof RuntimeException failure) {
             throw failure;
         }
-        Fake fake = new Fake(onDiskFailure);
+        Fake fake = new Fake(threads);
         opened.add(fake);
         return fake;
     }
 
     private static final class Fake extends FakeLedger {
 
-        private final Consumer<Throwable> onDiskFailure;
+        private final RaftThreads threads;
         private boolean isClosed;
         private RuntimeException onClose;
 
-        private Fake(Consumer<Throwable> onDiskFailure) {
+        private Fake(RaftThreads threads) {
             super(FakeLedger.voting(0, SELF.name()));
-            this.onDiskFailure = onDiskFailure;
+            this.threads = threads;
             this.isLeader = true;
         }
 

@@ -58,14 +58,14 @@ final class ReplicatedStateMachineTest {
     }
 
     @Test
-    void shouldNotBlameTheDataDirectoryForALackOfHeap() {
-        try (LogCapture log = new LogCapture()) {
-            stateMachine.poison("an entry could not be applied", new OutOfMemoryError("Java heap space"));
+    void shouldPassOnALackOfHeapWithoutFailing() {
+        Error shortage = new OutOfMemoryError("Java heap space");
 
-            assertThat(log.lines())
-                    .anyMatch(line -> line.contains("more heap"))
-                    .noneMatch(line -> line.contains("move its data directory"));
-        }
+        assertThatThrownBy(() -> stateMachine.poison("an entry", new IllegalStateException(shortage)))
+                .isSameAs(shortage);
+
+        assertThat(stateMachine.isPoisoned()).isFalse();
+        assertThat(listener.failures).isEmpty();
     }
 
     @Test

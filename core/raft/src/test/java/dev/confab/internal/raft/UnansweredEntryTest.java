@@ -54,7 +54,7 @@ final class UnansweredEntryTest {
                 peer -> Optional.empty(),
                 Clock.systemUTC(),
                 new BlockingListener(),
-                failure -> {});
+                LedgerFixtures.threads(failure -> {}));
     }
 
     private final class BlockingListener implements LedgerListener {

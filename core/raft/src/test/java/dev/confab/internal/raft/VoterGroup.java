@@ -104,7 +104,7 @@ final class VoterGroup implements AutoCloseable {
                 peer -> names.contains(peer) ? Optional.of(address(peer)) : Optional.empty(),
                 Clock.systemUTC(),
                 new CheckedListener(id, listener, checker, replay),
-                failure -> reopen(name, start, failure),
+                LedgerFixtures.threads(failure -> reopen(name, start, failure)),
                 stored -> stored,
                 leftOut);
         checker.started(id, ledger.voters());

@@ -65,7 +65,7 @@ final class VotersThree implements AutoCloseable {
                         this::addressOf,
                         Clock.systemUTC(),
                         listener,
-                        listener::onFailure,
+                        LedgerFixtures.threads(listener::onFailure),
                         stored -> positionStore,
                         Set.of(leftOut)));
     }

@@ -29,6 +29,7 @@ import io.atomix.primitive.impl.DefaultPrimitiveTypeRegistry;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.impl.DefaultRaftServer;
+import io.atomix.utils.concurrent.SingleThreadContext;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -47,9 +48,11 @@ import java.util.stream.Stream;
 public final class Engine {
 
     private static final Log log = Log.of(Engine.class);
+    private static final int TICKS_UNAPPLIED_MAX = 30;
 
     private final VoterId self;
     private final Host host;
+    private final RaftThreads threads;
     private final RaftMessages messages;
     private final LeaderSession session;
     private final GuardedRaftContext context;
@@ -64,6 +67,8 @@ public final class Engine {
     private final MissingLeader missingLeader;
     private final Runnable unsubscribe;
     private final boolean hasLostTheVoters;
+    private int ticksUnapplied; // confined to the engine's thread
+    private long lastApplied;
 
     /** The ledger that runs the engine. Called on the engine's thread. */
     public interface Host {
@@ -76,7 +81,7 @@ public final class Engine {
         /** It has fallen silent and must be opened anew, for those vote. */
         void onOtherVoters(Voters others);
 
-        /** It falls silent: what follows a failure of the disk is told to nobody. */
+        /** Must stop the threads: the engine would skip an entry that it cannot read, and apply the next. */
         void onDiskFailure(IOException cause);
     }
 
@@ -95,24 +100,28 @@ public final class Engine {
             Function<PeerId, Optional<Address>> addresses,
             LedgerType type,
             Host host,
+            RaftThreads threads,
             UnaryOperator<AcknowledgedPositionStore> positionStores,
             Set<EngineDefect> leftOut) {
         this.self = self;
         this.host = host;
-        RaftFiles files = RaftFiles.open(options, new DiskGuard(this::onDiskFailure));
+        this.threads = threads;
+        RaftFiles files = RaftFiles.open(options, new DiskGuard(host::onDiskFailure));
         files.findings().forEach(finding -> log.warn("[{}] {}", self, finding));
         this.hasLostTheVoters = files.hasLostTheVoters();
         MemberId member = self.memberId();
         this.messages =
                 new RaftMessages(self, transport, addresses, TimeoutScale.of(options.electionTimeout()), leftOut);
-        this.context = new GuardedRaftContext(
-                member,
-                new RaftMembership(self, transport.advertised()),
-                messages,
-                files,
-                new DefaultPrimitiveTypeRegistry(List.of(type)),
-                new RaftThreads(self.node().name()),
-                leftOut);
+        RaftMembership membership = new RaftMembership(self, transport.advertised());
+        var types = new DefaultPrimitiveTypeRegistry(List.of(type));
+        try {
+            this.context = threads.build(
+                    () -> new GuardedRaftContext(member, membership, messages, files, types, threads, leftOut));
+        } catch (RuntimeException | Error e) { // for example, no thread can be started
+            files.log().close();
+            files.openMetaStore().close();
+            throw e;
+        }
         this.session = new LeaderSession(member, type, messages, context.getSessions());
         context.setElectionTimeout(options.electionTimeout());
         context.setHeartbeatInterval(options.heartbeatInterval());
@@ -134,6 +143,8 @@ public final class Engine {
         this.leaderDisconnectDetector = new LeaderDisconnectDetector(
                 context, raftGuards, positions::link, System::nanoTime, new SplittableRandom());
         this.missingLeader = new MissingLeader(context, System::nanoTime);
+        // A stalled leader is better than none, and this voter's log may be the only one that can win.
+        context.standOnlyIf(() -> !threads.isStalled() || missingLeader.isOverdue());
         this.unsubscribe = transport.onStateChange(this::onConnection);
     }
 
@@ -160,7 +171,7 @@ public final class Engine {
 
     /** Begins to hear the others. */
     public void open() {
-        messages.open();
+        messages.openWhile(() -> !threads.isStopped());
     }
 
     public GuardedRaftContext context() {
@@ -193,12 +204,16 @@ public final class Engine {
 
     /** Whether it leads, and has applied what was committed before. */
     public boolean isLeader() {
-        return server.isLeader() && context.isReady();
+        return server.isLeader() && context.isReady() && !threads.isStopped();
     }
 
     /** What a majority has confirmed last; absent where it does not lead. */
     public Optional<ConfirmedHead> confirmedHead() {
         return quorumContact.last();
+    }
+
+    public Set<VoterId> silentVoters() {
+        return quorumContact.silent();
     }
 
     /** Appends an entry, on a leader; see {@link LeaderSession#append}. */
@@ -269,6 +284,22 @@ public final class Engine {
         missingLeader.onTick();
         quorumContact.onTick();
         host.onTick();
+        requireApplying();
+    }
+
+    /** A leader queues entries for applying within futures of its own. If one swallows an {@code Error}, none is applied any more. */
+    private void requireApplying() {
+        long applied = context.getLastApplied();
+        boolean isLost = applied == lastApplied
+                && applied < context.getCommitIndex()
+                && context.getLeader() != null
+                && context.getCommitIndex() >= context.getLogReader().getFirstIndex()
+                && ((SingleThreadContext) context.getServiceManager().executor()).isIdle();
+        lastApplied = applied;
+        ticksUnapplied = isLost ? ticksUnapplied + 1 : 0;
+        if (ticksUnapplied > TICKS_UNAPPLIED_MAX) {
+            throw new AssertionError("the engine has stopped applying its log after entry " + applied);
+        }
     }
 
     private void onConnection(OutboundConnectionEvent event) {
@@ -281,11 +312,6 @@ public final class Engine {
             case RECONNECTING -> run(() -> leaderDisconnectDetector.onConnectionLost(peer.memberId()));
             case CONNECTING, DISCONNECTED -> {}
         }
-    }
-
-    private void onDiskFailure(IOException cause) {
-        fallSilent();
-        host.onDiskFailure(cause);
     }
 
     private void onElection(RaftMember elected) {

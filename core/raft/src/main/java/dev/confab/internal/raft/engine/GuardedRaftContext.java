@@ -12,6 +12,7 @@ import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.impl.RaftContext;
 import io.atomix.protocols.raft.protocol.RaftServerProtocol;
+import io.atomix.protocols.raft.storage.snapshot.SnapshotStore;
 import io.atomix.utils.concurrent.SingleThreadContext;
 import io.atomix.utils.concurrent.ThreadContextFactory;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The engine's state, with guards where it forgets. The second place where guards act: what is overridden here runs on the engine's own thread,
@@ -32,6 +34,7 @@ public final class GuardedRaftContext extends RaftContext {
     private final SlowDiskWarning slowDisk;
     private BooleanSupplier mayStand = () -> true;
     private Consumer<Voters> onOtherVoters = voters -> {};
+    private volatile @Nullable Thread serviceThread;
 
     /** @param leftOut guards to do without: empty but in tests that look at the defect behind one */
     public GuardedRaftContext(
@@ -53,9 +56,10 @@ public final class GuardedRaftContext extends RaftContext {
         return ((SingleThreadContext) getThreadContext()).executor();
     }
 
-    /** Asked before each candidacy; where the answer is no, this node stays a follower and asks again later. */
+    /** Adds a condition for each candidacy; if one fails, this node stays a follower and asks again later. */
     public void standOnlyIf(BooleanSupplier mayStandNow) {
-        mayStand = mayStandNow;
+        BooleanSupplier earlier = mayStand;
+        mayStand = () -> mayStandNow.getAsBoolean() && earlier.getAsBoolean();
     }
 
     /** Told where this engine has to be opened anew because of its voters. */
@@ -130,6 +134,22 @@ public final class GuardedRaftContext extends RaftContext {
         } else if (role != RaftServer.Role.CANDIDATE || isVoter() && mayStand.getAsBoolean()) {
             super.transition(role);
         }
+    }
+
+    /** The engine asks only when it creates the service or a session of it. */
+    @Override
+    public PrimitiveTypeRegistry getPrimitiveTypes() {
+        serviceThread = Thread.currentThread();
+        return super.getPrimitiveTypes();
+    }
+
+    /** Asked before each entry. If Kryo wrapped an {@code Error} while the service was created, the engine would skip them in silence. */
+    @Override
+    public SnapshotStore getSnapshotStore() {
+        if (Thread.currentThread() == serviceThread && getServices().getService(RaftNames.SERVICE) == null) {
+            throw new AssertionError("the engine could not create its service");
+        }
+        return super.getSnapshotStore();
     }
 
     private boolean isVoter() {

@@ -46,6 +46,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,7 @@ public final class RaftMessages extends EngineProtocol {
     private final HeartbeatCache requests = new HeartbeatCache(RaftSerializers.PROTOCOL);
     private final HeartbeatCache answers = new HeartbeatCache(RaftSerializers.PROTOCOL);
     private volatile @Nullable GuardChain guardChain;
-    private volatile boolean isOpen;
+    private volatile BooleanSupplier isOpen = () -> false;
 
     // What only this node's own ledger asks of the engine.
     private volatile @Nullable Function<OpenSessionRequest, CompletableFuture<OpenSessionResponse>> onOpenSession;
@@ -104,13 +105,13 @@ public final class RaftMessages extends EngineProtocol {
     }
 
     /** Lets peers in. Before the engine has its configuration it fails on theirs ({@code InactiveRole:76}). */
-    void open() {
-        isOpen = true;
+    void openWhile(BooleanSupplier isRunning) {
+        isOpen = isRunning;
     }
 
     private CompletableFuture<byte[]> hear(RaftRequestType kind, Hello from, byte[] payload) {
         GuardChain opened = guardChain;
-        if (opened == null || !isOpen) {
+        if (opened == null || !isOpen.getAsBoolean()) {
             return CompletableFuture.failedFuture(new IllegalStateException("this node is not a voter at the moment"));
         }
         if (!newestStart.admits(from)) {

@@ -2,6 +2,7 @@ package dev.confab.internal.raft.guard;
 
 import dev.confab.internal.raft.RateLimitedLog;
 import dev.confab.internal.raft.engine.RaftRequestType;
+import dev.confab.internal.raft.engine.RaftThreads;
 import dev.confab.internal.text.Log;
 import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.impl.RaftContext;
@@ -20,6 +21,8 @@ import io.atomix.protocols.raft.roles.RaftRole;
 import io.atomix.storage.StorageException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
@@ -53,13 +56,13 @@ public final class GuardChain {
             } catch (StorageException e) { // told already, see DiskGuard
                 heard.completeExceptionally(e);
             } catch (RuntimeException e) { // the engine's own way leaves the asking side without any answer
+                settle(heard, null, e);
                 failures.say(count -> log.warn(
                         "[{}] the engine failed on {}{}",
                         context.getName(),
                         request.getClass().getSimpleName(),
                         RateLimitedLog.suffix(count),
                         e));
-                heard.completeExceptionally(e);
             }
         });
         return heard;
@@ -68,9 +71,31 @@ public final class GuardChain {
     /** Sends a request of the engine, if no guard is in its way. Called on the engine's thread. */
     public CompletableFuture<RaftResponse> say(
             MemberId to, RaftRequest request, Function<RaftRequest, CompletableFuture<RaftResponse>> send) {
-        CompletableFuture<RaftResponse> answer = pass(request, (raftGuard, passed) -> raftGuard.say(to, passed), send);
-        raftGuards.forEach(raftGuard -> raftGuard.said(to, request, answer));
+        CompletableFuture<RaftResponse> answer = new ReportingFuture();
+        runReporting(() -> { // the engine sends from within stages of futures, too
+            var unused = pass(request, (raftGuard, passed) -> raftGuard.say(to, passed), send)
+                    .whenComplete((given, failure) -> settle(answer, given, failure));
+            raftGuards.forEach(raftGuard -> raftGuard.said(to, request, answer));
+        });
         return answer;
+    }
+
+    private static void runReporting(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException | Error e) {
+            RaftThreads.report(Thread.currentThread(), e);
+            throw e;
+        }
+    }
+
+    /** The engine handles each answer in a stage that nobody reads, which would swallow an {@code Error}. */
+    private static final class ReportingFuture extends CompletableFuture<RaftResponse> {
+        @Override
+        public CompletableFuture<RaftResponse> whenCompleteAsync(
+                BiConsumer<? super RaftResponse, ? super Throwable> action, Executor thread) {
+            return super.whenCompleteAsync((given, e) -> runReporting(() -> action.accept(given, e)), thread);
+        }
     }
 
     private interface Look {
@@ -126,6 +151,7 @@ public final class GuardChain {
         if (failure == null) {
             future.complete(answer);
         } else {
+            RaftThreads.report(Thread.currentThread(), failure);
             future.completeExceptionally(failure);
         }
     }

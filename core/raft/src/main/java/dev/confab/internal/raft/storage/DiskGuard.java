@@ -1,5 +1,6 @@
 package dev.confab.internal.raft.storage;
 
+import dev.confab.internal.raft.engine.RaftThreads;
 import dev.confab.internal.text.Log;
 import io.atomix.storage.StorageException;
 import java.io.IOException;
@@ -42,6 +43,11 @@ public final class DiskGuard {
             hasFailed = true;
             onFailure.accept(e);
             throw new StorageException(e);
+        } catch (RuntimeException | Error e) {
+            if (RaftThreads.report(Thread.currentThread(), e)) {
+                hasFailed = true; // what is known of the files may be half changed
+            }
+            throw e;
         }
     }
 

@@ -5,7 +5,6 @@ import io.atomix.protocols.raft.storage.snapshot.Snapshot;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotDescriptor;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotReader;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotWriter;
-import io.atomix.storage.StorageException;
 import java.lang.ref.SoftReference;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +20,6 @@ final class RaftSnapshot extends Snapshot {
 
     /** Loaded from the directory, and kept until a reader reaches its end: the engine opens one for each piece that it sends. */
     private SoftReference<Content> content = new SoftReference<>(null);
-
-    private volatile boolean isUnreadable;
 
     /** What is in the directory, in memory for those who send it. Immutable by agreement. */
     record Content(PagedBytes bytes, int length) {}
@@ -55,18 +52,6 @@ final class RaftSnapshot extends Snapshot {
 
     Position position() {
         return position;
-    }
-
-    /**
-     * Throws if reading this snapshot has failed. After a failed install the engine would skip one entry and apply the next; it calls
-     * this method before each entry ({@code RaftServiceManager:415}), so throwing stops it.
-     */
-    @Override
-    public long index() {
-        if (isUnreadable) {
-            throw new StorageException("snapshot " + position + " could not be read");
-        }
-        return super.index();
     }
 
     @Override
@@ -103,19 +88,10 @@ final class RaftSnapshot extends Snapshot {
     public synchronized SnapshotReader openReader() {
         Content kept = content.get();
         if (kept == null) {
-            kept = load();
+            kept = snapshots.load(position);
             content = new SoftReference<>(kept);
         }
         return new SnapshotReader(PagedBuffer.of(kept.bytes(), kept.length()), this);
-    }
-
-    private Content load() {
-        try {
-            return snapshots.load(position);
-        } catch (StorageException e) {
-            isUnreadable = true;
-            throw e;
-        }
     }
 
     @Override

@@ -102,17 +102,11 @@ final class RaftSnapshots extends SnapshotStore {
         });
     }
 
-    /**
-     * A lack of memory counts as a failure of the disk: the engine would log the error, skip an entry and go on.
-     *
-     * @throws IllegalStateException if a newer snapshot has replaced it; that is no disk failure
-     */
+    /** Throws {@link IllegalStateException} if a newer snapshot has replaced it; that is no disk failure. */
     RaftSnapshot.Content load(Position position) {
         return disk.get(() -> {
             try {
                 return read(position);
-            } catch (OutOfMemoryError e) {
-                throw new IOException("the heap has no room for snapshot " + position + "; raise -Xmx", e);
             } catch (IOException e) {
                 if (directory.at(position.index()).isPresent()) {
                     throw e;

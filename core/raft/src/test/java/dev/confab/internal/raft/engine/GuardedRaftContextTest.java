@@ -55,7 +55,7 @@ final class GuardedRaftContextTest {
     @Test
     void shouldKeepItsVoteWhenALeaderBecomesKnown() {
         context =
-                new GuardedRaftContext(SELF, membership(), messages, storage(), types, new RaftThreads("a"), Set.of());
+                new GuardedRaftContext(SELF, membership(), messages, storage(), types, LedgerFixtures.threads(e -> {}), Set.of());
 
         voteThenHearOfALeader();
 
@@ -66,7 +66,7 @@ final class GuardedRaftContextTest {
     @Test
     void shouldBeFreeToVoteInTheNextTerm() {
         context =
-                new GuardedRaftContext(SELF, membership(), messages, storage(), types, new RaftThreads("a"), Set.of());
+                new GuardedRaftContext(SELF, membership(), messages, storage(), types, LedgerFixtures.threads(e -> {}), Set.of());
         voteThenHearOfALeader();
 
         context.setTerm(6);
@@ -77,7 +77,7 @@ final class GuardedRaftContextTest {
     /** The defect itself: should the engine ever lose it, the guard can go. */
     @Test
     void shouldNeedThatGuardBecauseTheEngineForgets() {
-        context = new RaftContext("a", SELF, membership(), messages, storage(), types, new RaftThreads("a"), true);
+        context = new RaftContext("a", SELF, membership(), messages, storage(), types, LedgerFixtures.threads(e -> {}), true);
 
         voteThenHearOfALeader();
 
@@ -88,7 +88,7 @@ final class GuardedRaftContextTest {
     @Test
     void shouldTickBeforeTheEngineKnowsWhoVotes() {
         GuardedRaftContext unstarted =
-                new GuardedRaftContext(SELF, membership(), messages, storage(), types, new RaftThreads("a"), Set.of());
+                new GuardedRaftContext(SELF, membership(), messages, storage(), types, LedgerFixtures.threads(e -> {}), Set.of());
         context = unstarted;
 
         new VoterChanges(unstarted, Set.of(), () -> {}).onTick();

@@ -125,9 +125,9 @@ class RaftSnapshotsTest {
         assertThatIllegalStateException().isThrownBy(sent::openReader).withMessageContaining("a newer snapshot");
     }
 
-    /** The engine asks for the index of the current snapshot before it applies an entry. */
+    /** The ledger then stops its threads, before the next entry is applied. */
     @Test
-    void shouldStopTheEngineAfterASnapshotCouldNotBeRead() throws IOException {
+    void shouldFailTheDiskIfASnapshotCouldNotBeRead() throws IOException {
         Snapshot stored = taken(2, new WallClockTimestamp()).persist().complete();
         try (DirectoryStream<Path> snapshots = Files.newDirectoryStream(directory, "*.snapshot")) {
             Files.delete(snapshots.iterator().next());
@@ -135,7 +135,7 @@ class RaftSnapshotsTest {
 
         assertThatExceptionOfType(StorageException.class).isThrownBy(stored::openReader);
 
-        assertThatExceptionOfType(StorageException.class).isThrownBy(stored::index);
+        assertThatExceptionOfType(StorageException.class).isThrownBy(files.log()::force);
     }
 
     @Test
@@ -149,7 +149,7 @@ class RaftSnapshotsTest {
     }
 
     @Test
-    void shouldStopTheEngineAndTellTheVoterIfASnapshotDoesNotFitIntoMemory() throws IOException {
+    void shouldNotBlameTheDiskIfASnapshotDoesNotFitIntoMemory() throws IOException {
         taken(2, new WallClockTimestamp()).persist().complete();
         AtomicBoolean isHeapFull = new AtomicBoolean();
         Disk real = new RealDisk(directory);
@@ -165,10 +165,9 @@ class RaftSnapshotsTest {
                 .getCurrentSnapshot();
         isHeapFull.set(true);
 
-        assertThatExceptionOfType(StorageException.class).isThrownBy(stored::openReader);
+        assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(stored::openReader);
 
-        assertThatExceptionOfType(StorageException.class).isThrownBy(stored::index);
-        assertThat(told).hasSize(1);
+        assertThat(told).isEmpty();
     }
 
     private Snapshot taken(long index, WallClockTimestamp clock) {
