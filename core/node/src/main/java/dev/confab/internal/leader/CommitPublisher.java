@@ -18,10 +18,13 @@ import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.CommitCodec;
+import dev.confab.internal.supervision.Vitals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,7 @@ public final class CommitPublisher implements LedgerListener {
     private final Consumer<String> onFailure;
     private final Consumer<RejectedRequest> onRefused;
     private final Runnable onSnapshot;
+    private final Queue<Runnable> pending = new ConcurrentLinkedQueue<>();
     private volatile @Nullable Ledger ledger;
     private Consumer<Commit> onFirstCommit = commit -> {};
     private long epoch;
@@ -121,12 +125,30 @@ public final class CommitPublisher implements LedgerListener {
         }
     }
 
+    private void onLoop(Runnable repeatable) {
+        pending.add(repeatable);
+        threads.loop().execute(this::runPending);
+    }
+
+    /** Takes what the ledger has reported, in order. A step that an {@code Error} cuts short stays first, and is repeated. */
+    void runPending() {
+        for (Runnable step = pending.peek(); step != null; step = pending.peek()) {
+            try {
+                step.run();
+            } catch (RuntimeException e) {
+                pending.remove();
+                throw e;
+            }
+            pending.remove();
+        }
+    }
+
     @Override
     public void onCommits(List<AppliedCommit> steps) {
         if (areKnown(steps)) {
             return;
         }
-        threads.loop().execute(() -> {
+        onLoop(() -> {
             List<Entry> news = new ArrayList<>(steps.size());
             for (AppliedCommit step : steps) {
                 take(step, news);
@@ -161,7 +183,7 @@ public final class CommitPublisher implements LedgerListener {
     /** On the loop: behind the commits that are in it. */
     @Override
     public void onSnapshot() {
-        threads.loop().execute(onSnapshot);
+        onLoop(onSnapshot);
     }
 
     /** A follower heard it by push before its own ledger, as a rule; then it need not be encoded. */
@@ -223,7 +245,7 @@ public final class CommitPublisher implements LedgerListener {
 
     @Override
     public void onJump(State state) {
-        threads.loop().execute(() -> {
+        onLoop(() -> {
             if (isForeign(state)) {
                 return;
             }
@@ -235,7 +257,7 @@ public final class CommitPublisher implements LedgerListener {
 
     @Override
     public void onVoters(Voters voters) {
-        threads.loop().execute(() -> onVoters.accept(voters));
+        onLoop(() -> onVoters.accept(voters));
     }
 
     /** The loop looks at the ledger whenever it is woken. */
@@ -246,6 +268,9 @@ public final class CommitPublisher implements LedgerListener {
 
     @Override
     public void onFailure(Throwable cause) {
+        if (Vitals.errorIn(cause) instanceof LinkageError) { // a loss, if an initializer has failed
+            threads.supervisor().watch("the ledger").failed(cause);
+        }
         onFailure.accept("the ledger failed: " + cause.getMessage());
     }
 }

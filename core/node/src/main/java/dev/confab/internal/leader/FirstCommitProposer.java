@@ -87,6 +87,11 @@ public final class FirstCommitProposer {
         }
     }
 
+    /** Lets the next tick begin another attempt. Only one of them can commit. */
+    void abandonAttempt() {
+        attempt.cancel(false);
+    }
+
     /** Whether the first commit of that epoch is still to come. Thread-safe. */
     boolean isMissing(long epoch) {
         State known = replica.state();

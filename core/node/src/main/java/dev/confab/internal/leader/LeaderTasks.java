@@ -37,6 +37,13 @@ public record LeaderTasks(
                 : tickProposer.nanosUntilDue(own);
     }
 
+    /** Makes up for what an {@code Error} may have cut short. Other proposals are repeated after a timeout. */
+    public void repair() {
+        tickProposer.invalidate();
+        firstCommit.abandonAttempt();
+        commitPublisher.runPending();
+    }
+
     private @Nullable Ledger own() {
         return commitPublisher.hasForeignLedger() ? null : ledger.get();
     }

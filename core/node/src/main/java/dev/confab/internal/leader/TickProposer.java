@@ -79,6 +79,10 @@ public final class TickProposer implements ReplicaObserver {
         scheduleIndex = null;
     }
 
+    void invalidate() {
+        scheduleIndex = null;
+    }
+
     private ScheduleIndex scheduleIndex() {
         ScheduleIndex known = scheduleIndex;
         if (known == null) {

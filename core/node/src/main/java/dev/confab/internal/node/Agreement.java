@@ -87,6 +87,7 @@ final class Agreement {
                 new Compactor(
                         local.history()::overdue, new BackgroundProposer(replica, System::nanoTime, random.nextLong())),
                 lifecycle::ledger);
+        context.threads().supervisor().addRepair(leaderTasks::repair);
     }
 
     /** Waits for the end of the loop first, however late that is: the loop may be opening a ledger. */

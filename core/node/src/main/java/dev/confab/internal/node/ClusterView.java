@@ -131,6 +131,12 @@ public final class ClusterView {
         return addresses;
     }
 
+    List<String> silentVoters() {
+        return Stream.ofNullable(voterLifecycle.ledger())
+                .flatMap(own -> own.silentVoters().stream().map(id -> id.node().name()))
+                .toList();
+    }
+
     /** The term of the group, as far as this voter knows; 0 on other nodes. */
     public long term() {
         Ledger own = voterLifecycle.ledger();

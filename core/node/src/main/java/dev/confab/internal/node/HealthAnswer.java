@@ -14,8 +14,9 @@ import java.util.TreeMap;
  * A node's answer to the {@link HealthSurvey}, of bounded size on the wire. A later release may append to it. Immutable.
  *
  * @param voters the voters that the node knows of, each with its address or an empty text
+ * @param silentVoters from the leader: the voters whose ledgers do not answer it
  */
-record HealthAnswer(NodeReport report, Map<String, String> voters) {
+record HealthAnswer(NodeReport report, Map<String, String> voters, List<String> silentVoters) {
 
     static final int REJECTIONS_MAX = 5;
     static final int PROBLEM_CHARS_MAX = 1_000;
@@ -32,6 +33,7 @@ record HealthAnswer(NodeReport report, Map<String, String> voters) {
         writer.writeList(first, HealthAnswer::write);
         writer.writeCount(voters.size());
         voters.forEach((node, address) -> writer.writeString(node).writeString(address));
+        writer.writeList(silentVoters, WireWriter::writeString);
         return writer.toBytes();
     }
 
@@ -44,7 +46,8 @@ record HealthAnswer(NodeReport report, Map<String, String> voters) {
         for (int left = reader.readCount(Voters.SEATS_MAX); left > 0; left--) {
             voters.put(text(reader), text(reader));
         }
-        return new HealthAnswer(new NodeReport(node, problem, rejections, count), voters);
+        List<String> silent = reader.remaining() > 0 ? reader.readList(Voters.SEATS_MAX, () -> text(reader)) : List.of();
+        return new HealthAnswer(new NodeReport(node, problem, rejections, count), voters, silent);
     }
 
     private static void write(WireWriter writer, Rejection rejection) {

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Asks every application what is wrong with it, and who votes. Confined to the node loop. */
@@ -94,7 +95,7 @@ final class HealthSurvey {
 
         private void addRejecting(String node, int count) {
             if (count > 0) {
-                add(new HealthAnswer(new NodeReport(node, Optional.empty(), List.of(), count), Map.of()));
+                add(new HealthAnswer(new NodeReport(node, Optional.empty(), List.of(), count), Map.of(), List.of()));
             }
         }
 
@@ -124,11 +125,13 @@ final class HealthSurvey {
                             .flatMap(answer -> answer.voters().keySet().stream())
                             .toList()
                     : voters;
+            Predicate<String> answering = node -> hasAnswered(node)
+                    && answers.values().stream().noneMatch(a -> a.silentVoters().contains(node));
             return new ClusterReport(
                     known.stream()
                             .distinct()
                             .sorted()
-                            .map(node -> new ClusterReport.Voter(node, address(node), hasAnswered(node)))
+                            .map(node -> new ClusterReport.Voter(node, address(node), answering.test(node)))
                             .toList(),
                     answers.values().stream().map(HealthAnswer::report).toList(),
                     silent().stream().map(HealthSurvey::name).sorted().toList(),

@@ -160,8 +160,8 @@ public final class Node implements AutoCloseable {
             PeerId name, NodeProblems problems, SettingHub settings, ClusterView cluster) {
         return () -> {
             List<Rejection> rejected = settings.rejected();
-            return new HealthAnswer(
-                    new NodeReport(name.name(), problems.any(), rejected, rejected.size()), cluster.knownVoters());
+            NodeReport report = new NodeReport(name.name(), problems.any(), rejected, rejected.size());
+            return new HealthAnswer(report, cluster.knownVoters(), cluster.silentVoters());
         };
     }
 

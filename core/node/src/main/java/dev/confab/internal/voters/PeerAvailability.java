@@ -50,6 +50,7 @@ final class PeerAvailability {
     private final IntSupplier rules;
     private final @Nullable ConnectedVoters connected;
     private final Map<PeerId, Long> awaySinceNanos = new HashMap<>();
+    private Set<VoterId> silent = Set.of(); // away too: their nodes may gossip, but their ledgers do not answer
 
     /**
      * @param rules the version of the cluster's rules
@@ -69,7 +70,8 @@ final class PeerAvailability {
     }
 
     /** Takes note of who is away, so that a leader knows for how long. */
-    void onTick(Voters voters, long nowNanos) {
+    void onTick(Voters voters, Set<VoterId> silentVoters, long nowNanos) {
+        silent = silentVoters;
         if (connected != null) {
             connected.check(
                     voters.seats().stream()
@@ -81,7 +83,7 @@ final class PeerAvailability {
         Set<PeerId> away = new HashSet<>();
         for (Voters.Seat seat : voters.seats()) {
             PeerId name = seat.id().node();
-            if (!name.equals(self) && !isThere(name)) {
+            if (!name.equals(self) && !isThere(seat.id())) {
                 away.add(name);
                 awaySinceNanos.putIfAbsent(name, nowNanos);
             }
@@ -94,7 +96,7 @@ final class PeerAvailability {
         List<Sight> sights = new ArrayList<>();
         Map<PeerId, MemberView> known = members.get();
         for (VoterId disk : disks()) {
-            if (isThere(disk.node()) && !disk.node().equals(self)) {
+            if (isThere(disk) && !disk.node().equals(self)) {
                 sights.add(sight(disk, known.get(disk.node()), Duration.ZERO));
             }
         }
@@ -103,7 +105,7 @@ final class PeerAvailability {
         for (Voters.Seat seat : voters.seats()) {
             PeerId name = seat.id().node();
             if (!name.equals(self) && !seen.contains(name)) {
-                sights.add(sight(seat.id(), known.get(name), absence(name, nowNanos)));
+                sights.add(sight(seat.id(), known.get(name), absence(seat.id(), nowNanos)));
             }
         }
         return sights;
@@ -114,15 +116,18 @@ final class PeerAvailability {
     }
 
     /** One that was not noticed to be away before is so from now on, and not there. */
-    private Duration absence(PeerId name, long nowNanos) {
-        return isThere(name)
+    private Duration absence(VoterId id, long nowNanos) {
+        return isThere(id)
                 ? Duration.ZERO
-                : Duration.ofNanos(Math.max(MILLI_NANOS, nowNanos - awaySinceNanos.getOrDefault(name, nowNanos)));
+                : Duration.ofNanos(Math.max(MILLI_NANOS, nowNanos - awaySinceNanos.getOrDefault(id.node(), nowNanos)));
     }
 
     /** One that is only suspected has not failed. */
-    private boolean isThere(PeerId name) {
-        if (connected != null) {
+    private boolean isThere(VoterId id) {
+        PeerId name = id.node();
+        if (silent.contains(id)) {
+            return false;
+        } else if (connected != null) {
             return connected
                     .named(name)
                     .filter(peer -> peer.supportedRules().version() >= rules.getAsInt())

@@ -50,6 +50,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         this.commitPublisher = commitPublisher;
         this.voterChangeNotifier = voterChangeNotifier;
         this.own = new LocalLedger(context, commitPublisher);
+        context.threads().supervisor().addRepair(own::connect);
         this.founding = new FoundingExecutor(context, own, this::startVoting);
         this.releaseCheck = new ReleaseCheck(context.replica(), context.peerProgress());
         this.blockedVoter = new BlockedVoter(context.options().node(), this::askWhoVotes);

@@ -177,7 +177,7 @@ public final class VoterProtocol implements Steppable {
         Ledger own = voterLifecycle.ledger();
         if (own != null) {
             long now = nanoTime.getAsLong();
-            peerAvailability.onTick(own.voters(), now);
+            peerAvailability.onTick(own.voters(), own.silentVoters(), now);
             voterReconciler.onTick(own, now);
             voterLookup.onTick(own, now);
         } else {

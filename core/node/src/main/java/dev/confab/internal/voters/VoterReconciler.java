@@ -64,6 +64,7 @@ final class VoterReconciler {
     private @Nullable CompletableFuture<?> step;
     private CompletableFuture<Void> stepAbandoned = new CompletableFuture<>();
     private long term = NOT_LEADING;
+    private long stepBegunNanos;
     private long nextLookNanos = Long.MIN_VALUE;
     private long nextInviteNanos = Long.MIN_VALUE;
 
@@ -114,6 +115,11 @@ final class VoterReconciler {
         }
         if (led == NOT_LEADING || closingReconciler.isStopped()) {
             return;
+        }
+        if (step == null || step.isDone() || term != led) {
+            stepBegunNanos = nowNanos;
+        } else if (nowNanos - stepBegunNanos > 3 * stepMax.toNanos()) {
+            step.cancel(false); // far past its own deadlines: an Error has lost its outcome
         }
         boolean isDue = term != led || nowNanos - nextLookNanos >= 0;
         term = led;

@@ -48,7 +48,7 @@ public final class LeaderRoute implements Route {
     private record Membership(Ledger ledger, VoterId self) {
 
         boolean isVoting() {
-            return ledger.voters().isVoting(self);
+            return ledger.isOpen() && ledger.voters().isVoting(self);
         }
     }
 
@@ -112,7 +112,7 @@ public final class LeaderRoute implements Route {
     }
 
     /**
-     * This node's ledger where that votes, and so hears who leads. To one that was invited and not made a member no leader speaks,
+     * This node's ledger if that is open and votes, and so hears who leads. To one that was invited and not made a member no leader speaks,
      * nor to one that is a member no more and was not told; both would wait for one for a minute.
      */
     private @Nullable Ledger voting() {

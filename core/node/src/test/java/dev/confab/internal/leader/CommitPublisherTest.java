@@ -17,6 +17,7 @@ import dev.confab.internal.state.Operation;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +64,27 @@ final class CommitPublisherTest {
         threads.endLoop(inTenSeconds());
 
         assertThat(failures).singleElement().asString().contains("contradicts its own ledger");
+    }
+
+    @Test
+    void shouldRepeatAStepThatAnErrorCutShort() {
+        AppliedCommit step = put("one");
+        AtomicInteger calls = new AtomicInteger();
+        CommitPublisher publisher = publisher(threads);
+        publisher.onFirstCommit(commit -> {
+            if (calls.incrementAndGet() == 1) {
+                throw new OutOfMemoryError("Java heap space");
+            }
+        });
+
+        publisher.onCommits(List.of(new AppliedCommit(Head.EMPTY, step.commit(), step.after())));
+        threads.loop().execute(publisher::runPending);
+        threads.loop().execute(publisher::runPending);
+        threads.endLoop(inTenSeconds());
+
+        assertThat(calls).hasValue(2);
+        assertThat(replica.state().head()).isEqualTo(step.commit().head());
+        assertThat(failures).isEmpty();
     }
 
     private CommitPublisher publisher(NodeThreads on) {

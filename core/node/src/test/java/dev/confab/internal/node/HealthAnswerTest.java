@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.runtime.NodeReport;
 import dev.confab.settings.Rejection;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,8 @@ final class HealthAnswerTest {
         Rejection rejection = new Rejection("prod/orders limit", "limit", 2, 7, Optional.of("alice"), "no number");
         HealthAnswer answer = new HealthAnswer(
                 new NodeReport("a", Optional.of("the disk is full"), List.of(rejection), 1),
-                Map.of("a", "10.0.0.1:7600", "b", ""));
+                Map.of("a", "10.0.0.1:7600", "b", ""),
+                List.of("b"));
 
         assertThat(HealthAnswer.decode("a", answer.encode())).isEqualTo(answer);
     }
@@ -33,7 +35,7 @@ final class HealthAnswerTest {
             NodeReport report = new NodeReport("a", Optional.of(text(random)), Collections.nCopies(99, rejection), 99);
 
             // when
-            byte[] bytes = new HealthAnswer(report, Map.of()).encode();
+            byte[] bytes = new HealthAnswer(report, Map.of(), List.of()).encode();
             NodeReport received = HealthAnswer.decode("a", bytes).report();
 
             // then
@@ -41,6 +43,16 @@ final class HealthAnswerTest {
             assertThat(received.rejectedValues()).hasSize(HealthAnswer.REJECTIONS_MAX);
             assertThat(received.describe()).last().asString().contains("99 rejected values");
         }
+    }
+
+    @Test
+    void shouldReadAnAnswerThatEndsBeforeTheSilentVoters() {
+        HealthAnswer answer =
+                new HealthAnswer(new NodeReport("a", Optional.empty(), List.of(), 0), Map.of("a", ""), List.of());
+        byte[] bytes = answer.encode();
+
+        assertThat(HealthAnswer.decode("a", Arrays.copyOf(bytes, bytes.length - 1)))
+                .isEqualTo(answer);
     }
 
     /** Any UTF-16, half characters included. */

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -51,8 +52,8 @@ final class PeerAvailabilityTest {
     void shouldCountFromWhenAVoterWasFirstHeldForDead() {
         members("b", MemberState.ALIVE);
         members("c", MemberState.DEAD);
-        peerAvailability.onTick(VOTERS, 0);
-        peerAvailability.onTick(VOTERS, 7);
+        peerAvailability.onTick(VOTERS, Set.of(), 0);
+        peerAvailability.onTick(VOTERS, Set.of(), 7);
 
         assertThat(absence("b", 9_000_000_000L)).isZero();
         assertThat(absence("c", 9_000_000_000L)).isEqualTo(Duration.ofSeconds(9));
@@ -61,26 +62,35 @@ final class PeerAvailabilityTest {
     @Test
     void shouldBeginAnewWhenItWasThereMeanwhile() {
         members("c", MemberState.DEAD);
-        peerAvailability.onTick(VOTERS, 0);
+        peerAvailability.onTick(VOTERS, Set.of(), 0);
         members("c", MemberState.SUSPECT); // a suspicion is no verdict
-        peerAvailability.onTick(VOTERS, 5_000_000_000L);
+        peerAvailability.onTick(VOTERS, Set.of(), 5_000_000_000L);
         members("c", MemberState.LEFT);
-        peerAvailability.onTick(VOTERS, 6_000_000_000L);
+        peerAvailability.onTick(VOTERS, Set.of(), 6_000_000_000L);
 
         assertThat(absence("c", 9_000_000_000L)).isEqualTo(Duration.ofSeconds(3));
+    }
+
+    @Test
+    void shouldTakeAVoterForAwayThatGossipsWhileItsLedgerIsSilent() {
+        members("c", MemberState.ALIVE);
+
+        peerAvailability.onTick(VOTERS, Set.of(id("c")), 0);
+
+        assertThat(absence("c", 9_000_000_000L)).isEqualTo(Duration.ofSeconds(9));
     }
 
     /** As after a day, or before the first word of the membership. */
     @Test
     void shouldTakeAVoterForAwayThatTheMembershipDoesNotKnow() {
-        peerAvailability.onTick(VOTERS, 0);
+        peerAvailability.onTick(VOTERS, Set.of(), 0);
 
         assertThat(absence("c", 4_000_000_000L)).isEqualTo(Duration.ofSeconds(4));
     }
 
     @Test
     void shouldNotTakeOneForThereThatIsGoneSinceTheLastLook() {
-        peerAvailability.onTick(VOTERS, 0);
+        peerAvailability.onTick(VOTERS, Set.of(), 0);
         members("d", MemberState.DEAD);
         peerProgress.met(hello("d", 0xD));
         members("b", MemberState.DEAD);
@@ -133,7 +143,7 @@ final class PeerAvailabilityTest {
         peerProgress.met(hello("b", 'b'));
         peerProgress.met(hello("d", 'd'));
         rules = 2;
-        peerAvailability.onTick(VOTERS, 0);
+        peerAvailability.onTick(VOTERS, Set.of(), 0);
 
         assertThat(absence("b", 4_000_000_000L)).isEqualTo(Duration.ofSeconds(4));
         assertThat(peerAvailability.others(VOTERS, 0)).noneMatch(PeerAvailability.Sight::isThere);
@@ -158,7 +168,7 @@ final class PeerAvailabilityTest {
         }
         members("c", MemberState.ALIVE);
         members("d", MemberState.ALIVE);
-        proven.onTick(VOTERS, 0);
+        proven.onTick(VOTERS, Set.of(), 0);
 
         assertThat(proven.others(VOTERS, 4_000_000_000L))
                 .containsExactly(
@@ -187,7 +197,7 @@ final class PeerAvailabilityTest {
     }
 
     private boolean isProvenThere(long nowNanos) {
-        proven.onTick(VOTERS, nowNanos);
+        proven.onTick(VOTERS, Set.of(), nowNanos);
         return proven.others(VOTERS, nowNanos).stream()
                 .anyMatch(sight -> sight.id().equals(id("b")) && sight.isThere());
     }

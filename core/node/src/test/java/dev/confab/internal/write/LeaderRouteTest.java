@@ -63,6 +63,21 @@ final class LeaderRouteTest {
         await().untilAsserted(() -> assertThat(arrived).hasSize(1));
     }
 
+    @Test
+    void shouldAskOthersOnAVoterWhoseLedgerIsClosed() {
+        FakeLedger closed = new FakeLedger(FakeLedger.voting(4, "a", "b", "d")) {
+            @Override
+            public boolean isOpen() {
+                return false;
+            }
+        };
+        route.opened(closed, SELF);
+
+        var unused = route.deliver(new byte[] {1}, BearerToken.NONE, Duration.ofMinutes(1));
+
+        await().untilAsserted(() -> assertThat(arrived).hasSize(1));
+    }
+
     /** Proves that the seat of another disk of this node's name is not its own. */
     @Test
     void shouldAskOthersWhereItsFormerDiskVotes() {
