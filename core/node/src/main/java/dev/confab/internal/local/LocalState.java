@@ -3,6 +3,7 @@ package dev.confab.internal.local;
 import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.gossip.membership.Seed;
 import dev.confab.internal.history.History;
+import dev.confab.internal.journal.JournalFormats;
 import dev.confab.internal.journal.RealDisk;
 import dev.confab.internal.raft.RaftLedger;
 import dev.confab.internal.raft.VoterId;
@@ -96,7 +97,7 @@ public final class LocalState {
     void checkFiles(DataDirectory place) {
         List<Path> needed = new ArrayList<>(List.of(place.path().resolve(IdentityFile.NAME)));
         if (place.identity().hasLedger() && !place.hasLostItsLedger()) {
-            needed.addAll(List.of(place.ledger().resolve("vote"), place.ledger().resolve("journal.manifest")));
+            needed.addAll(JournalFormats.neededFiles(place.ledger()));
         }
         String advice = needed.stream().noneMatch(Files::notExists)
                 ? "restart this node"

@@ -24,7 +24,7 @@ final class DeletedFilesTest {
     private Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"identity", "ledger/vote", ""})
+    @ValueSource(strings = {"identity", "ledger/vote", "ledger/0000000000000000001.log", ""})
     void shouldAdviseABackupIfItsPromisesAreGone(String file) throws IOException {
         try (TestCluster cluster = TestCluster.of(home, 1).startAll()) {
             assertThat(problemAfterDeleting(cluster, file)).contains("confab backup", "restore that backup");

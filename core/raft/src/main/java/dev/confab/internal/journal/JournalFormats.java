@@ -2,6 +2,12 @@ package dev.confab.internal.journal;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Checks the formats of a log, its vote and its snapshots before any of them is opened, because opening a log writes to it. */
 public final class JournalFormats {
@@ -25,6 +31,23 @@ public final class JournalFormats {
                 VoteFile.requireKnownFormat(disk);
             }
         }
+    }
+
+    /** The files that the next start needs of a log that may be open. Changes nothing; passes over what cannot be read. */
+    public static List<Path> neededFiles(Path directory) {
+        List<String> names = new ArrayList<>(List.of(VoteFile.FILE_NAME, Manifest.FILE_NAME));
+        try (Stream<Path> found = Files.list(directory)) {
+            byte[] bytes = Files.readAllBytes(directory.resolve(Manifest.FILE_NAME));
+            Manifest manifest = Objects.requireNonNullElse(Manifest.decode(ByteBuffer.wrap(bytes)), Manifest.EMPTY);
+            manifest.segments().forEach(first -> names.add(SegmentFileName.of(first)));
+            if (manifest.firstIndex() > 1
+                    && found.noneMatch(file -> file.getFileName().toString().contains(".snapshot"))) {
+                names.add("INDEX.snapshot");
+            }
+        } catch (IOException | RuntimeException e) {
+            // the caller notices a missing manifest, and the ledger reports a failing disk
+        }
+        return names.stream().map(directory::resolve).toList();
     }
 
     private static ByteBuffer head(Disk disk, String name, int bytes) throws IOException {

@@ -41,7 +41,10 @@ record Manifest(long firstIndex, List<Long> segments, AcknowledgedPosition ackno
 
     /** Absent where it is damaged; fails where the disk does or a later release wrote it. */
     static @Nullable Manifest read(Disk disk) throws IOException {
-        ByteBuffer bytes = WholeFile.read(disk, FILE_NAME);
+        return decode(WholeFile.read(disk, FILE_NAME));
+    }
+
+    static @Nullable Manifest decode(ByteBuffer bytes) {
         if (bytes.limit() < FIXED_BYTES || bytes.getLong(8) != MAGIC || bytes.getInt(0) != Checksum.afterOwn(bytes)) {
             return null;
         }
