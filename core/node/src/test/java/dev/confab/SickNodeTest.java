@@ -8,9 +8,9 @@ import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.replica.ReplicaObserver;
+import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
 import dev.confab.internal.supervision.Vitals;
-import dev.confab.internal.state.Commit;
 import dev.confab.model.IndeterminateWriteException;
 import dev.confab.runtime.Connection;
 import java.time.Duration;
@@ -92,15 +92,16 @@ final class SickNodeTest {
     /** There the loop holds the replica's lock. */
     private void stallInACommit() {
         await().until(() -> confab.connection() == Connection.READY);
-        threads.loop().execute(() -> node.replica().observe(new ReplicaObserver() {
-            @Override
-            public void onApplied(State before, Commit commit, State after) {
-                gate.join();
-            }
+        threads.loop()
+                .execute(() -> node.replica().observe(new ReplicaObserver() {
+                    @Override
+                    public void onApplied(State before, Commit commit, State after) {
+                        gate.join();
+                    }
 
-            @Override
-            public void onJumped(State before, State after) {}
-        }));
+                    @Override
+                    public void onJumped(State before, State after) {}
+                }));
         var unused = orders.put("a", "1");
         await().until(() -> gate.getNumberOfDependents() > 0);
     }

@@ -112,7 +112,8 @@ public final class ErrorInjector {
 
         Countdown(String thread) {
             this.thread = thread;
-            this.random = new Random(seed ^ thread.replaceAll("@\\w+", "").hashCode()); // without the disk's random mark
+            this.random =
+                    new Random(seed ^ thread.replaceAll("@\\w+", "").hashCode()); // without the disk's random mark
             this.burstsLeft = isVictim.test(thread) ? BURSTS_PER_THREAD_MAX : 0;
             planBurst();
         }

@@ -60,7 +60,8 @@ final class InjectedErrorsTest {
     private static ErrorInjector injector(int round, Random random, Map<String, Integer> allocations) {
         List<String> all = CheckedCluster.NODES;
         List<String> victims = round % 2 == 1 ? all : List.of(all.get(random.nextInt(all.size())));
-        Predicate<String> isVictim = THREADS.asPredicate().and(name -> victims.stream().anyMatch(name::contains));
+        Predicate<String> isVictim =
+                THREADS.asPredicate().and(name -> victims.stream().anyMatch(name::contains));
         int burstMax = Integer.getInteger("inject.burst", BURSTS_MAX.get((round - 1) % BURSTS_MAX.size()));
         return new ErrorInjector(random.nextLong(), isVictim, burstMax, allocations);
     }

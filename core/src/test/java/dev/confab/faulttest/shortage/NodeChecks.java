@@ -147,7 +147,8 @@ final class NodeChecks {
 
     private void checkBackup(List<AuditEntry> commits) throws IOException {
         long granted = commits.stream()
-                .filter(commit -> commit.changes().stream().anyMatch(change -> change.what().equals("grant")))
+                .filter(commit -> commit.changes().stream()
+                        .anyMatch(change -> change.what().equals("grant")))
                 .mapToLong(AuditEntry::revision)
                 .max()
                 .orElse(0);
@@ -200,7 +201,8 @@ final class NodeChecks {
 
         void check(List<AuditEntry> commits) {
             commits.stream()
-                    .filter(commit -> isWrite(commit) && commit.changes().get(0).namespace().equals(map.name()))
+                    .filter(commit -> isWrite(commit)
+                            && commit.changes().get(0).namespace().equals(map.name()))
                     .findFirst()
                     .ifPresent(last -> checkValue(last.reason()));
         }
@@ -213,7 +215,8 @@ final class NodeChecks {
             expect(
                     map.name() + " listener",
                     Optional.of(last),
-                    Optional.ofNullable(event).flatMap(latest -> latest.changes().get(0).newValue()));
+                    Optional.ofNullable(event)
+                            .flatMap(latest -> latest.changes().get(0).newValue()));
         }
     }
 }

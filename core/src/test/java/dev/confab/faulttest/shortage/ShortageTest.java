@@ -49,7 +49,8 @@ final class ShortageTest {
     @Test
     @Order(1)
     void shouldHealAfterAShortageOfThreads() {
-        assumeTrue(processes.canLimitThreads(), "no limit of threads binds root, and setpriv cannot run Java as nobody");
+        assumeTrue(
+                processes.canLimitThreads(), "no limit of threads binds root, and setpriv cannot run Java as nobody");
         assertHeals(Resource.THREADS, CheckedCluster.NODES);
         assertHeals(Resource.THREADS, LEADER);
     }

@@ -61,7 +61,11 @@ final class CertificateTrust implements VoterTrust {
 
     /** Takes a transport with TLS and names of voters. */
     CertificateTrust(
-            Transport transport, MembershipEndpoint membership, VoterFinder voterFinder, Results results, Executor loop) {
+            Transport transport,
+            MembershipEndpoint membership,
+            VoterFinder voterFinder,
+            Results results,
+            Executor loop) {
         this.loop = loop;
         this.transport = transport;
         this.membership = membership;

@@ -96,7 +96,8 @@ public final class Supervisor {
 
     /** Why the node is not {@linkplain #isWell well}. */
     public Optional<String> problem() {
-        return loss().or(() -> parts.stream().flatMap(part -> part.problem().stream()).findFirst())
+        return loss().or(() ->
+                        parts.stream().flatMap(part -> part.problem().stream()).findFirst())
                 .or(() -> hasNewError || isRepairing ? Optional.of(healing()) : Optional.empty());
     }
 

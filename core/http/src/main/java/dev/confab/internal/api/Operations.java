@@ -13,6 +13,7 @@ import dev.confab.internal.node.Node;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.access.MissingRight;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.Shortage;
 import dev.confab.model.InvalidValueException;
 import java.time.Duration;
 import java.util.List;
@@ -65,6 +66,10 @@ final class Operations {
 
     static Response failed(Throwable failure) {
         Problem problem = Problem.of(failure);
+        Shortage shortage = Shortage.of(failure);
+        if (shortage != null && problem.type() == Problem.Type.INTERNAL) {
+            return new Problem(Problem.Type.OUTCOME_UNKNOWN, shortage.text()).toResponse();
+        }
         if (problem.type() == Problem.Type.INTERNAL) {
             log.error("an operation failed; please report this", Failures.unwrap(failure));
         }

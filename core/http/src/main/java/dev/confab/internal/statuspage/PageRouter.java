@@ -51,7 +51,11 @@ final class PageRouter {
             return Response.line(405, "this page can only be read; changes are made with the command line");
         }
         return switch (request.path()) {
-            case LIVE -> node.liveness().failure().map(why -> Response.line(503, "not live: " + why)).orElseGet(() -> Response.line(200, "live"));
+            case LIVE ->
+                node.liveness()
+                        .failure()
+                        .map(why -> Response.line(503, "not live: " + why))
+                        .orElseGet(() -> Response.line(200, "live"));
             case READY -> ready(request);
             case METRICS -> metrics();
             default -> page(request);

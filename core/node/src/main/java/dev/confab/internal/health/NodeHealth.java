@@ -47,7 +47,12 @@ public final class NodeHealth implements Steppable {
     private final LeaderReachability leader;
 
     public NodeHealth(
-            NodeContext context, LocalState local, VoterLifecycle voterLifecycle, ConnectionMonitor connection, SeedContacts contacts, LeaderReachability leader) {
+            NodeContext context,
+            LocalState local,
+            VoterLifecycle voterLifecycle,
+            ConnectionMonitor connection,
+            SeedContacts contacts,
+            LeaderReachability leader) {
         this.options = context.options();
         this.supervisor = context.threads().supervisor();
         this.local = local;
@@ -232,7 +237,11 @@ public final class NodeHealth implements Steppable {
 
     private ConnectionStates.Facts facts(boolean hearsOthers) {
         return new ConnectionStates.Facts(
-                readiness.isReady(), isLive(), !isImpaired() && !isDiskFailing() && !isLeaderUnreachable(), hasOthers(), hearsOthers);
+                readiness.isReady(),
+                isLive(),
+                !isImpaired() && !isDiskFailing() && !isLeaderUnreachable(),
+                hasOthers(),
+                hearsOthers);
     }
 
     private List<PeerId> voting() {

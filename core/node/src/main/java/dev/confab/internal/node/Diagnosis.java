@@ -130,6 +130,7 @@ public final class Diagnosis {
                     "this node hears no other one, and serves what it had",
                     "repair its network, or start the others. It catches up by itself");
         } else if (health.connection() == Connection.DEGRADED
+                && !health.isImpaired()
                 && !health.isDiskFailing()
                 && !health.isLeaderUnreachable()) {
             add(

@@ -46,7 +46,8 @@ record HealthAnswer(NodeReport report, Map<String, String> voters, List<String> 
         for (int left = reader.readCount(Voters.SEATS_MAX); left > 0; left--) {
             voters.put(text(reader), text(reader));
         }
-        List<String> silent = reader.remaining() > 0 ? reader.readList(Voters.SEATS_MAX, () -> text(reader)) : List.of();
+        List<String> silent =
+                reader.remaining() > 0 ? reader.readList(Voters.SEATS_MAX, () -> text(reader)) : List.of();
         return new HealthAnswer(new NodeReport(node, problem, rejections, count), voters, silent);
     }
 

@@ -122,7 +122,12 @@ public final class Node implements AutoCloseable {
         this.permissions = new Permissions(context, agreement.lifecycle, writing.writer, network.tokenVerifier);
         this.cluster = new ClusterView(
                 network.gossip, network.route, agreement.lifecycle, network.peerWatches, network.peerProgress);
-        this.nodeHealth = new NodeHealth(context, local, agreement.lifecycle, network.connection, network.contacts,
+        this.nodeHealth = new NodeHealth(
+                context,
+                local,
+                agreement.lifecycle,
+                network.connection,
+                network.contacts,
                 new LeaderReachability(name, new LeaderContact(context, cluster, writing.writer), System::nanoTime));
         this.liveness = new Liveness(threads.supervisor(), nodeHealth::mayHaveOnlyCopy, random, System::nanoTime);
         this.problems = new NodeProblems(

@@ -42,10 +42,7 @@ final class NodeNetwork {
 
     /** Opens it; a node that listens nowhere gets one inside this process. */
     static Transport transport(
-            NodeOptions options,
-            LocalState local,
-            Supervisor supervisor,
-            Function<Hello, Optional<String>> admission) {
+            NodeOptions options, LocalState local, Supervisor supervisor, Function<Hello, Optional<String>> admission) {
         TransportOptions.Builder builder = TransportOptions.builder(options.cluster(), options.node())
                 .incarnation(local.identity().incarnation())
                 .peerIdentity(() -> peerIdentity(local))

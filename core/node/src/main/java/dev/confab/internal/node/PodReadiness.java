@@ -77,7 +77,9 @@ final class PodReadiness implements InitialSync.Check {
         List<Step> steps = JoinedFile.covers(directory.path(), head())
                 ? List.of(this::mayVote, this::markJoined)
                 : List.of(this::mayVote, this::join, this::fillHistory, this::mayVote, this::markJoined);
-        var unused = context.replica().reached(1).thenRunAsync(() -> restart(steps), context.threads().loop());
+        var unused = context.replica()
+                .reached(1)
+                .thenRunAsync(() -> restart(steps), context.threads().loop());
         context.threads().supervisor().addRepair(() -> restart(steps));
     }
 

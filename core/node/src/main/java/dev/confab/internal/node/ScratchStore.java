@@ -63,7 +63,12 @@ final class ScratchStore implements AutoCloseable {
 
     ScratchStore() {
         CommandSender sender = new CommandSender(
-                this::deliver, 1, () -> replica.state().head(), System::nanoTime, threads.departures(), threads.supervisor().watch("the sender of writes"));
+                this::deliver,
+                1,
+                () -> replica.state().head(),
+                System::nanoTime,
+                threads.departures(),
+                threads.supervisor().watch("the sender of writes"));
         this.writer = new Writer(
                 sender,
                 replica,

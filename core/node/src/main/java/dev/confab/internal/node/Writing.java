@@ -32,10 +32,15 @@ final class Writing {
         NodeThreads threads = context.threads();
         CatchUp catchUp = new CatchUp.ByGossip(context.gossip(), context.route(), replica);
         this.sender = new CommandSender(
-                context.route(), random.nextLong(), () -> replica.state().head(), System::nanoTime, departure -> {
+                context.route(),
+                random.nextLong(),
+                () -> replica.state().head(),
+                System::nanoTime,
+                departure -> {
                     threads.departures().execute(departure);
                     threads.wakeLoop(); // or it would sleep over the write's deadline
-                }, threads.supervisor().watch("the sender of writes"));
+                },
+                threads.supervisor().watch("the sender of writes"));
         this.writer = new Writer(sender, replica, catchUp, threads, System::nanoTime, shown);
         writer.finishBy(new BackupNotices(context.route()));
         RecentView view = new RecentView(writer, replica, context.gossip().viewAge()::nanos, System::nanoTime);

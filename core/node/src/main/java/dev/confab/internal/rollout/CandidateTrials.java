@@ -146,7 +146,8 @@ final class CandidateTrials implements CandidateFaults {
             checks.run(nowNanos);
             trials.values().stream()
                     .filter(Trial::isShown)
-                    .forEach(trial -> trial.step(host.hasTold(), host.isStarted().getAsBoolean(), checks, nowNanos));
+                    .forEach(
+                            trial -> trial.step(host.hasTold(), host.isStarted().getAsBoolean(), checks, nowNanos));
             save(host.disk(), nowNanos);
         }
         trials.forEach(this::giveUpIfDue);

@@ -111,7 +111,9 @@ public final class RolloutDriver implements Steppable {
         if (voters.ledger() == null || !Rollouts.isAnyOpen(context.replica().state())) {
             return NEVER;
         } else if (!round.isDone()) {
-            return nextRoundNanos + context.options().timeoutScale().apply(OVERDUE_MAX).toNanos() - nanoTime.getAsLong();
+            return nextRoundNanos
+                    + context.options().timeoutScale().apply(OVERDUE_MAX).toNanos()
+                    - nanoTime.getAsLong();
         }
         return revisionOfRollouts() == seenRevision ? nextRoundNanos - nanoTime.getAsLong() : 0;
     }

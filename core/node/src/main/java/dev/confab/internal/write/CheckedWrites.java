@@ -198,11 +198,14 @@ public final class CheckedWrites {
             encryption.spend(nanoTime.getAsLong() - begunNanos);
             if (look.isPassed()) {
                 mayWarn = Warnings.mayApply(state, command);
-                vitals.whenComplete(send(NodeChecks.guarded(look.command(), conditions())), (outcome, failure) -> answered(state, outcome, failure));
+                vitals.whenComplete(
+                        send(NodeChecks.guarded(look.command(), conditions())),
+                        (outcome, failure) -> answered(state, outcome, failure));
             } else if (state.revision() >= confirmed) {
                 refuse(state, look);
             } else {
-                vitals.whenComplete(send(new Command.Sync()), (outcome, failure) -> later(() -> synced(outcome, failure)));
+                vitals.whenComplete(
+                        send(new Command.Sync()), (outcome, failure) -> later(() -> synced(outcome, failure)));
             }
         }
 

@@ -72,7 +72,8 @@ public final class CommandSender implements Steppable {
      * @param seen the head of this node's replica
      * @param departures runs the departure of what was just submitted, at once or when more of the same is there
      */
-    public CommandSender(Route route, long origin, Supplier<Head> seen, LongSupplier nanoTime, Executor departures, Vitals vitals) {
+    public CommandSender(
+            Route route, long origin, Supplier<Head> seen, LongSupplier nanoTime, Executor departures, Vitals vitals) {
         this.route = route;
         this.seen = seen;
         this.nanoTime = nanoTime;

@@ -85,7 +85,11 @@ public final class TokenBarrier implements ReplicaObserver {
         requireThisCluster(token, replica.state());
         Place place = enter(wait);
         if (place != null) {
-            threads.watchdog().watch(wait.future, atMost, why -> StaleViewException.before(token, Tokens.of(replica.state()), atMost));
+            threads.watchdog()
+                    .watch(
+                            wait.future,
+                            atMost,
+                            why -> StaleViewException.before(token, Tokens.of(replica.state()), atMost));
             SerialExecutor.Timer timer = threads.later(atMost, () -> giveUp(place, wait, atMost));
             wait.future.whenComplete((revision, failure) -> {
                 timer.cancel();

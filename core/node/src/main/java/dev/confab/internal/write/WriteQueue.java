@@ -196,18 +196,18 @@ final class WriteQueue {
     /** Until that step is over the writes wait for this node, not for the leader. */
     private void advanceLater() {
         clock.pause();
-try {
-        threads.checks().execute(() -> {
-            try {
-                advance();
-            } finally {
-                clock.resume();
-            }
-        });
-} catch (Error e) {
-clock.resume();
-vitals.failed(e);
-}
+        try {
+            threads.checks().execute(() -> {
+                try {
+                    advance();
+                } finally {
+                    clock.resume();
+                }
+            });
+        } catch (Error e) {
+            clock.resume();
+            vitals.failed(e);
+        }
     }
 
     /** Takes one step for the first write. */
@@ -288,8 +288,7 @@ vitals.failed(e);
     }
 
     /** Without the wrapper that a dependent future would put around the failure. */
-    static void complete(
-            CompletableFuture<Outcome> result, @Nullable Outcome outcome, @Nullable Throwable failure) {
+    static void complete(CompletableFuture<Outcome> result, @Nullable Outcome outcome, @Nullable Throwable failure) {
         if (failure == null) {
             result.complete(Objects.requireNonNull(outcome));
         } else {

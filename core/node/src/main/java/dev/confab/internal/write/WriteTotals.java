@@ -70,13 +70,13 @@ public final class WriteTotals {
         long begunNanos = nanoTime.getAsLong();
         CompletableFuture<Outcome> counted = new CompletableFuture<>();
         write.whenComplete((outcome, failure) -> {
-try {
-            results.get(Result.of(outcome, failure)).increment();
-            calls.returned(nanoTime.getAsLong() - begunNanos);
-} finally {
-WriteQueue.complete(counted, outcome, failure);
-}
-});
+            try {
+                results.get(Result.of(outcome, failure)).increment();
+                calls.returned(nanoTime.getAsLong() - begunNanos);
+            } finally {
+                WriteQueue.complete(counted, outcome, failure);
+            }
+        });
         return counted;
     }
 

@@ -17,7 +17,8 @@ final class LivenessTest {
     private final Random random = new Random(1);
     private final Supervisor supervisor = new Supervisor("a", () -> now);
     private final Vitals part = supervisor.watch("the part");
-    private final List<Liveness> pods = Stream.generate(() -> new Liveness(supervisor, () -> hasOnlyCopy, random, () -> now))
+    private final List<Liveness> pods = Stream.generate(
+                    () -> new Liveness(supervisor, () -> hasOnlyCopy, random, () -> now))
             .limit(100)
             .toList();
 

@@ -56,7 +56,8 @@ final class DeletedFilesTest {
     @Test
     void shouldNotReportWhatItDeletesItself() {
         HistoryOptions small = HistoryOptions.DEFAULT.bytes(1 << 16);
-        try (TestCluster cluster = TestCluster.of(home, 1).tuned(options -> options.history(small)).startAll()) {
+        try (TestCluster cluster =
+                TestCluster.of(home, 1).tuned(options -> options.history(small)).startAll()) {
             Confab node = cluster.node(0);
             for (int i = 0; i < 30; i++) {
                 node.map("shop").put("key", i + "x".repeat(8_000)).join();
@@ -75,7 +76,8 @@ final class DeletedFilesTest {
         TestCluster.delete(cluster.directory(0).resolve(file));
 
         String problem = check(node).orElseThrow();
-        assertThat(problem).contains("were deleted", cluster.directory(0).resolve(file).toString());
+        assertThat(problem)
+                .contains("were deleted", cluster.directory(0).resolve(file).toString());
         assertThat(node.status().problem()).hasValue(problem);
         return problem;
     }

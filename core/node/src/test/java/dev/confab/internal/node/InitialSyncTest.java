@@ -47,7 +47,12 @@ final class InitialSyncTest {
     private final LocalState local = new LocalState(options, null, Identity.fresh("test", NODE, 1), threads, () -> {});
     private final Replica replica = local.replica();
     private final CommandSender commandSender = new CommandSender(
-            (items, token, atMost) -> answers, 1, () -> replica.state().head(), System::nanoTime, Runnable::run, new Supervisor("a", System::nanoTime).watch("the sender"));
+            (items, token, atMost) -> answers,
+            1,
+            () -> replica.state().head(),
+            System::nanoTime,
+            Runnable::run,
+            new Supervisor("a", System::nanoTime).watch("the sender"));
 
     @AfterEach
     void close() {

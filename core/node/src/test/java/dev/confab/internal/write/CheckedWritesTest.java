@@ -74,7 +74,13 @@ final class CheckedWritesTest {
     private volatile boolean isCutOff;
 
     private CommandSender commandSender(long origin, Route route) {
-        return new CommandSender(route, origin, () -> replica.state().head(), System::nanoTime, Runnable::run, new Supervisor("a", System::nanoTime).watch("the sender"));
+        return new CommandSender(
+                route,
+                origin,
+                () -> replica.state().head(),
+                System::nanoTime,
+                Runnable::run,
+                new Supervisor("a", System::nanoTime).watch("the sender"));
     }
 
     private CompletableFuture<List<Answer>> held(byte[] items, BearerToken token, Duration atMost) {

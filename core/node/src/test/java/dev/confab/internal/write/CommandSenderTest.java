@@ -76,8 +76,13 @@ final class CommandSenderTest {
     private boolean isLeaderKnown = true;
     private boolean isProgressing;
     private Duration patience = Duration.ZERO;
-    private final CommandSender commandSender =
-            new CommandSender(route, 1, () -> machine.state().head(), () -> nanos(), Runnable::run, new Supervisor("a", System::nanoTime).watch("the sender"));
+    private final CommandSender commandSender = new CommandSender(
+            route,
+            1,
+            () -> machine.state().head(),
+            () -> nanos(),
+            Runnable::run,
+            new Supervisor("a", System::nanoTime).watch("the sender"));
     private long now = 1_000;
 
     private record Sent(byte[] items, BearerToken token, CompletableFuture<List<Answer>> answers) {}

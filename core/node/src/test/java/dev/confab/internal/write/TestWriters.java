@@ -90,7 +90,8 @@ final class TestWriters implements AutoCloseable {
                     origins.incrementAndGet(),
                     () -> replica.state().head(),
                     this::now,
-                    Runnable::run, new Supervisor("a", System::nanoTime).watch("the sender"));
+                    Runnable::run,
+                    new Supervisor("a", System::nanoTime).watch("the sender"));
             Writer writer = new Writer(
                     sender, replica, this, threads, this::now, revision -> CompletableFuture.completedFuture(null));
             RecentView view = new RecentView(writer, replica, (epoch, now) -> viewAgeNanos, this::now);

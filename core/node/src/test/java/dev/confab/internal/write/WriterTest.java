@@ -47,7 +47,12 @@ final class WriterTest {
     private final List<Commit> brought = new CopyOnWriteArrayList<>();
     private final CompletableFuture<List<Answer>> answers = new CompletableFuture<>();
     private final CommandSender commandSender = new CommandSender(
-            (items, token, atMost) -> answers, 1, () -> replica.state().head(), System::nanoTime, Runnable::run, new Supervisor("a", System::nanoTime).watch("the sender"));
+            (items, token, atMost) -> answers,
+            1,
+            () -> replica.state().head(),
+            System::nanoTime,
+            Runnable::run,
+            new Supervisor("a", System::nanoTime).watch("the sender"));
     private CompletableFuture<Void> settings = CompletableFuture.completedFuture(null);
     private final Writer writer =
             new Writer(commandSender, replica, new Supply(), threads, System::nanoTime, revision -> settings);

@@ -141,8 +141,8 @@ public final class RaftLedger implements Ledger {
             UnaryOperator<AcknowledgedPositionStore> positionStores,
             Set<EngineDefect> leftOut) {
         RuntimeCheck.checkJdkUnsupported(self, voters);
-        RaftLedger ledger = new RaftLedger(
-                self, options, transport, addresses, clock, listener, threads, positionStores, leftOut);
+        RaftLedger ledger =
+                new RaftLedger(self, options, transport, addresses, clock, listener, threads, positionStores, leftOut);
         boolean hasLostTheVoters = ledger.engine.hasLostTheVoters();
         boolean isFounder = voters.contains(self) && !hasLostTheVoters;
         // Written down in place of the lost list, an earlier disk of this node would make these files seem that disk's.

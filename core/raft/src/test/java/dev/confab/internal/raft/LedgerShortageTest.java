@@ -112,7 +112,9 @@ final class LedgerShortageTest {
 
     private void commit(Request request) {
         byte[] batch = LedgerFixtures.batch(request);
-        patiently().ignoreExceptions().until(() -> leader().ledger.propose(batch).get(2, TimeUnit.SECONDS) != null);
+        patiently()
+                .ignoreExceptions()
+                .until(() -> leader().ledger.propose(batch).get(2, TimeUnit.SECONDS) != null);
     }
 
     private Voter leader() {
@@ -122,11 +124,12 @@ final class LedgerShortageTest {
     }
 
     private void awaitAgreementAt(long revision) {
-        patiently().untilAsserted(() -> assertThat(voters).allSatisfy(voter -> {
-            assertThat(voter.supervisor.problem()).isEmpty();
-            assertThat(voter.told.head().revision()).isEqualTo(revision);
-            assertThat(voter.told.head()).isEqualTo(voters.get(0).told.head());
-        }));
+        patiently()
+                .untilAsserted(() -> assertThat(voters).allSatisfy(voter -> {
+                    assertThat(voter.supervisor.problem()).isEmpty();
+                    assertThat(voter.told.head().revision()).isEqualTo(revision);
+                    assertThat(voter.told.head()).isEqualTo(voters.get(0).told.head());
+                }));
         assertThat(listeners).allSatisfy(told -> assertThat(told.failures).isEmpty());
     }
 

@@ -99,10 +99,11 @@ public final class CallbackThreads {
 
     /** What an operator should know: which code of the application does not return, or has not got a change. */
     public Optional<String> problem() {
-        return describe(overdue()).or(() -> Optional.ofNullable(pendingRetries())
-                .map(retry -> retry.cause)
-                .map(cause -> "a listener, setting or bean has not got the last change, and is retried: "
-                        + Shortage.textOr(cause, "its executor threw " + cause + "; give that more room")));
+        return describe(overdue())
+                .or(() -> Optional.ofNullable(pendingRetries())
+                        .map(retry -> retry.cause)
+                        .map(cause -> "a listener, setting or bean has not got the last change, and is retried: "
+                                + Shortage.textOr(cause, "its executor threw " + cause + "; give that more room")));
     }
 
     /**

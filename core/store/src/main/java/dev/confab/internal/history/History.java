@@ -239,7 +239,9 @@ public final class History implements ReplicaObserver, AutoCloseable {
     @Override
     public void onJumped(State before, State after) {
         isScheduled.set(false); // scheduling may be what was cut short
-        if (replica != null && (queued.revision() == 0 || queued.head().epoch().equals(after.head().epoch()))) {
+        if (replica != null
+                && (queued.revision() == 0
+                        || queued.head().epoch().equals(after.head().epoch()))) {
             for (var missed : replica.after(queued.revision(), Long.MAX_VALUE).orElse(List.of())) {
                 Commit commit = missed.commit();
                 onApplied(queued, commit, commit.head().equals(after.head()) ? after : queued.apply(commit));

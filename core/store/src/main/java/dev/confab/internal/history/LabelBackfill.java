@@ -130,7 +130,8 @@ final class LabelBackfill {
                 }
                 ask(peer);
             };
-            var unused = answer.whenComplete((page, failure) -> after(Duration.ZERO).execute(next));
+            var unused =
+                    answer.whenComplete((page, failure) -> after(Duration.ZERO).execute(next));
         }
 
         private void take(List<Place> asked, Optional<LabelPage> answer) {

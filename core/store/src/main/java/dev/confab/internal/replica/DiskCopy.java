@@ -37,6 +37,9 @@ public final class DiskCopy implements ReplicaObserver, AutoCloseable {
     private static final Log log = Log.of(DiskCopy.class);
     private static final int PAUSE_PER_WRITE = 9;
 
+    /** A write may have been slow only because the whole JVM was. */
+    private static final long PAUSE_NANOS_MAX = Duration.ofSeconds(10).toNanos();
+
     private final PeerId node;
     private final CopyAndCommits files;
     private final DelayedExecutor disk;
@@ -167,7 +170,8 @@ public final class DiskCopy implements ReplicaObserver, AutoCloseable {
         long end = nanoClock.getAsLong();
         synchronized (this) {
             isScheduled = false;
-            notBeforeNanos = end + (isWritten ? (end - start) * PAUSE_PER_WRITE : RETRY_DELAY.toNanos());
+            notBeforeNanos = end
+                    + (isWritten ? Math.min((end - start) * PAUSE_PER_WRITE, PAUSE_NANOS_MAX) : RETRY_DELAY.toNanos());
             schedule();
         }
     }

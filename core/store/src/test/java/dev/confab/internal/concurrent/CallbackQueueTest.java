@@ -27,8 +27,11 @@ final class CallbackQueueTest {
 
     private final AtomicLong now = new AtomicLong(-7);
     private final Queue<Alarm> alarms = new ConcurrentLinkedQueue<>();
-    private final CallbackThreads threads =
-            new CallbackThreads("n", (delay, task) -> alarms.add(new Alarm(now.get() + delay, task)), now::get, new Supervisor("n", now::get));
+    private final CallbackThreads threads = new CallbackThreads(
+            "n",
+            (delay, task) -> alarms.add(new Alarm(now.get() + delay, task)),
+            now::get,
+            new Supervisor("n", now::get));
     private final CallbackQueue queue = threads.queue("futures", "what depends on a future", 1);
     private final Semaphore returns = new Semaphore(0);
     private final List<Object> done = new CopyOnWriteArrayList<>();

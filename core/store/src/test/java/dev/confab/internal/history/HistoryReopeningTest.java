@@ -38,7 +38,8 @@ final class HistoryReopeningTest {
         store.flush();
 
         for (int revision = 1; revision < 60; revision++) {
-            ReplicaStep step = new ReplicaStep(cluster.stateAt(revision - 1), cluster.commit(revision), cluster.state());
+            ReplicaStep step =
+                    new ReplicaStep(cluster.stateAt(revision - 1), cluster.commit(revision), cluster.state());
             calm.add(step);
             cutShort(torn, step);
             assertThat(torn.look(HistoryReopeningTest::content)).isEqualTo(calm.look(HistoryReopeningTest::content));
@@ -73,7 +74,9 @@ final class HistoryReopeningTest {
         AtomicBoolean isFirst = new AtomicBoolean(true);
         assertThatThrownBy(() -> locked.change(state -> {
                     if (isFirst.getAndSet(false)) {
-                        state.index().namespaces().forEach(each -> each.add(step.after().revision(), List.of()));
+                        state.index()
+                                .namespaces()
+                                .forEach(each -> each.add(step.after().revision(), List.of()));
                         throw new OutOfMemoryError();
                     }
                     state.take(step);
@@ -82,7 +85,8 @@ final class HistoryReopeningTest {
     }
 
     private static List<Object> content(HistoryState state) {
-        List<Object> content = new ArrayList<>(List.of(state.index().base(), state.index().weight()));
+        List<Object> content =
+                new ArrayList<>(List.of(state.index().base(), state.index().weight()));
         for (String namespace : List.of(BUSY, "quiet")) {
             content.add(state.oldestReadable(namespace));
             content.add(state.newestFirst(namespace, "key", HistoryRange.last(100)));

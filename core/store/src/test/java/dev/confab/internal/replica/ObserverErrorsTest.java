@@ -48,7 +48,8 @@ final class ObserverErrorsTest {
         BundleThenReplica bundle = BundleThenReplica.over(node.opened, State.EMPTY);
         bundle.lift();
         CandidateOverlay overlay = CandidateOverlay.over(node.replica.node(), bundle);
-        ReadableState source = List.of(node.replica, node.opened, bundle, overlay).get(level);
+        ReadableState source =
+                List.of(node.replica, node.opened, bundle, overlay).get(level);
         Recorder failing = new Recorder(2);
         Recorder healthy = new Recorder(0);
         source.observe(failing);

@@ -72,11 +72,12 @@ public final class GuardChain {
     public CompletableFuture<RaftResponse> say(
             MemberId to, RaftRequest request, Function<RaftRequest, CompletableFuture<RaftResponse>> send) {
         CompletableFuture<RaftResponse> answer = new ReportingFuture();
-        runReporting(() -> { // the engine sends from within stages of futures, too
-            var unused = pass(request, (raftGuard, passed) -> raftGuard.say(to, passed), send)
-                    .whenComplete((given, failure) -> settle(answer, given, failure));
-            raftGuards.forEach(raftGuard -> raftGuard.said(to, request, answer));
-        });
+        runReporting(
+                () -> { // the engine sends from within stages of futures, too
+                    var unused = pass(request, (raftGuard, passed) -> raftGuard.say(to, passed), send)
+                            .whenComplete((given, failure) -> settle(answer, given, failure));
+                    raftGuards.forEach(raftGuard -> raftGuard.said(to, request, answer));
+                });
         return answer;
     }
 

@@ -54,8 +54,8 @@ final class GuardedRaftContextTest {
     /** Proves that a voter that voted in a term cannot vote again in it because a leader became known. */
     @Test
     void shouldKeepItsVoteWhenALeaderBecomesKnown() {
-        context =
-                new GuardedRaftContext(SELF, membership(), messages, storage(), types, LedgerFixtures.threads(e -> {}), Set.of());
+        context = new GuardedRaftContext(
+                SELF, membership(), messages, storage(), types, LedgerFixtures.threads(e -> {}), Set.of());
 
         voteThenHearOfALeader();
 
@@ -65,8 +65,8 @@ final class GuardedRaftContextTest {
 
     @Test
     void shouldBeFreeToVoteInTheNextTerm() {
-        context =
-                new GuardedRaftContext(SELF, membership(), messages, storage(), types, LedgerFixtures.threads(e -> {}), Set.of());
+        context = new GuardedRaftContext(
+                SELF, membership(), messages, storage(), types, LedgerFixtures.threads(e -> {}), Set.of());
         voteThenHearOfALeader();
 
         context.setTerm(6);
@@ -77,7 +77,8 @@ final class GuardedRaftContextTest {
     /** The defect itself: should the engine ever lose it, the guard can go. */
     @Test
     void shouldNeedThatGuardBecauseTheEngineForgets() {
-        context = new RaftContext("a", SELF, membership(), messages, storage(), types, LedgerFixtures.threads(e -> {}), true);
+        context = new RaftContext(
+                "a", SELF, membership(), messages, storage(), types, LedgerFixtures.threads(e -> {}), true);
 
         voteThenHearOfALeader();
 
@@ -87,8 +88,8 @@ final class GuardedRaftContextTest {
     /** Proves that the first tick may come before the engine knows who votes: where starting took long it failed. */
     @Test
     void shouldTickBeforeTheEngineKnowsWhoVotes() {
-        GuardedRaftContext unstarted =
-                new GuardedRaftContext(SELF, membership(), messages, storage(), types, LedgerFixtures.threads(e -> {}), Set.of());
+        GuardedRaftContext unstarted = new GuardedRaftContext(
+                SELF, membership(), messages, storage(), types, LedgerFixtures.threads(e -> {}), Set.of());
         context = unstarted;
 
         new VoterChanges(unstarted, Set.of(), () -> {}).onTick();

@@ -29,7 +29,8 @@ public record HealthReport(boolean isUp, Map<String, Object> details) {
         status.leader().ifPresent(leader -> details.put("leader", leader));
         status.problem().ifPresent(problem -> details.put("problem", problem));
         boolean isServing = status.isReady() || confab.isServingBundle();
-        boolean isLive = NodeAccess.CONFAB.get().node(confab).liveness().failure().isEmpty();
+        boolean isLive =
+                NodeAccess.CONFAB.get().node(confab).liveness().failure().isEmpty();
         return new HealthReport(isServing && isLive && status.connection() != Connection.CLOSED, details);
     }
 }

@@ -53,7 +53,10 @@ public final class UpdateRunner {
         this.changes = changes;
         this.loader = loader;
         this.task = new CoalescingTask(
-                changes.retrying(this::startThread), null, this::run, e -> LOG.warn("{} is not updated yet", target, e));
+                changes.retrying(this::startThread),
+                null,
+                this::run,
+                e -> LOG.warn("{} is not updated yet", target, e));
     }
 
     /** Updates the target if the change concerns it. Returns when that is done, or when it takes too long. */
