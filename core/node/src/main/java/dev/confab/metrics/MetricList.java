@@ -145,7 +145,7 @@ final class MetricList {
                 values::overdueSeconds);
         gauge(
                 "confab_disk_failing",
-                "Whether this node could not write to its disk.",
+                "Whether this node could not write to its disk, or needed files were deleted.",
                 () -> number(values.isDiskFailing()));
         gauge(
                 "confab_impaired",

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real shortages in one cluster of processes, on all voters at once and on one node. A failure keeps the nodes' logs. */
-@Tag("system")
+@Tag("alone")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ShortageTest {
 

@@ -3,7 +3,7 @@ package dev.confab.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The write may or may not have been committed: it was handed to a leader, and its answer did not come within the deadline.
+ * The write may or may not have been committed: it may have reached a leader, and its answer did not come within the deadline.
  * Check the present value before writing again.
  */
 public final class IndeterminateWriteException extends RuntimeException {
@@ -17,7 +17,7 @@ public final class IndeterminateWriteException extends RuntimeException {
         this.request = request;
     }
 
-    /** The identity of the write whose fate is unknown. */
+    /** The identity of the write whose fate is unknown; all zeros if the node was stalled or lost track of it. */
     public RequestId request() {
         return request;
     }

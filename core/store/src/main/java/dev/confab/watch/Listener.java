@@ -2,7 +2,8 @@ package dev.confab.watch;
 
 /**
  * The application's code. Called on the executor of its watch, with no lock held, one call at a time per subscription, in
- * revision order. What it throws is logged with namespace, keys and revision; it stays subscribed.
+ * revision order. What it throws is logged with namespace, keys and revision; it stays subscribed. After an {@code
+ * OutOfMemoryError} it is called again with the same event.
  */
 @FunctionalInterface
 public interface Listener {

@@ -99,8 +99,8 @@ public final class Watch {
     /**
      * Where the listener runs; by default on one of up to three threads of the node, which all listeners without an executor
      * share. One that blocks holds up the others for less than 100 ms: then a spare thread takes its place. The executor is itself called on
-     * such a thread, never on the node loop. It must run each task once, or reject it: what it drops without a word silences this subscription. When
-     * it rejects, what waits is brought with the next change.
+     * such a thread, never on the node loop. It must run each task once, or reject it: what it drops without a word silences this subscription. A
+     * rejected task is retried until the executor is shut down.
      */
     public Watch on(Executor newExecutor) {
         return new Watch(selection, mode, start, Objects.requireNonNull(newExecutor, "executor"), queueMax);

@@ -73,12 +73,6 @@ public final class SupervisedPool implements Executor {
         vitals.close();
     }
 
-    /** Like {@link #end}, but drops the tasks that wait and interrupts those that run. */
-    public void endNow() {
-        pool.shutdownNow();
-        end();
-    }
-
     /** Waits for the end until that {@link System#nanoTime}; returns whether it came. */
     public boolean awaitEnd(long untilNanos) {
         try {

@@ -158,7 +158,7 @@ public final class Supervisor {
         wakeLoop.run(); // so that the listeners of the connection are notified
         if (hasWarned) {
             hasWarned = false;
-            log.info("[{}] has made up for the work that was cut short", node);
+            log.info("[{}] works again", node);
         }
     }
 

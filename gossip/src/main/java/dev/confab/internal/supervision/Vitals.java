@@ -51,13 +51,8 @@ public final class Vitals {
 
     /** The calling thread begins a task. */
     public void busy() {
-        busyWith(Thread.currentThread());
-    }
-
-    /** That thread begins a task, or was given one that calls {@link #idle}. */
-    public void busyWith(Thread thread) {
         busySinceNanos = supervisor.now();
-        busyThread = thread;
+        busyThread = Thread.currentThread();
     }
 
     public void idle() {

@@ -3,7 +3,7 @@ package dev.confab.internal.text;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What a process can run out of. The JVM tells these apart only by the text of a failure, so use them for messages. */
+/** What a process can run out of. The JVM distinguishes these only by the text of a failure. */
 public enum Shortage {
     HEAP("heap", "raise -Xmx, or find what fills the heap"),
     DIRECT_MEMORY("direct memory", "raise -XX:MaxDirectMemorySize, or find what takes the buffers"),

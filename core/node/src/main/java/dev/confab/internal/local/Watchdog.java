@@ -4,6 +4,7 @@ import dev.confab.internal.supervision.SupervisedPool;
 import dev.confab.internal.supervision.Supervisor;
 import dev.confab.internal.supervision.Vitals;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -26,11 +27,20 @@ public final class Watchdog {
     private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
 
-    private record Call(
-            CompletableFuture<?> future,
-            long sinceNanos,
-            long patienceNanos,
-            Function<String, RuntimeException> failure) {}
+    private static final class Call {
+
+        private final CompletableFuture<?> future;
+        private final long patienceNanos;
+        private final Function<String, RuntimeException> failure;
+        private final long startNanos = System.nanoTime();
+        private long progressNanos = startNanos; // when an earlier call last succeeded
+
+        Call(CompletableFuture<?> future, Duration deadline, Function<String, RuntimeException> failure) {
+            this.future = future;
+            this.patienceNanos = deadline.toNanos();
+            this.failure = failure;
+        }
+    }
 
     Watchdog(Supervisor supervisor, Vitals loop, SupervisedPool thread) {
         this.supervisor = supervisor;
@@ -41,7 +51,7 @@ public final class Watchdog {
 
     /** Watches a call. The function makes its failure from a text that says what is wrong with this node. */
     public void watch(CompletableFuture<?> future, Duration deadline, Function<String, RuntimeException> failure) {
-        calls.add(new Call(future, System.nanoTime(), deadline.toNanos(), failure));
+        calls.add(new Call(future, deadline, failure));
         schedule();
     }
 
@@ -65,21 +75,32 @@ public final class Watchdog {
 
     private void check() {
         try {
-            calls.removeIf(call -> call.future.isDone() || failIfOverdue(call));
+            boolean hasProgress = false;
+            for (Iterator<Call> open = calls.iterator(); open.hasNext(); ) {
+Call call = open.next();
+                if (call.future.isDone()) {
+                    hasProgress |= !call.future.isCompletedExceptionally();
+                    open.remove();
+                } else if (hasProgress) {
+                    call.progressNanos = System.nanoTime();
+                } else {
+                    failIfOverdue(call);
+                }
+            }
         } finally {
             isScheduled.set(false);
             schedule();
         }
     }
 
-    /** On a healthy node a call may outlast its deadline, since the time behind earlier writes does not count. */
-    private boolean failIfOverdue(Call call) {
-        if (System.nanoTime() - call.sinceNanos - PAUSE.toNanos() < call.patienceNanos) {
-            return false;
+    /** On a healthy node a call may outlast its deadline, as while it is encrypted or sent in parts. */
+    private void failIfOverdue(Call call) {
+        if (System.nanoTime() - call.progressNanos - PAUSE.toNanos() < call.patienceNanos) {
+            return;
         }
         Optional<String> cause = loop.busyNanos() - PAUSE.toNanos() > call.patienceNanos
                 ? Optional.of("the node loop is stalled, see status().problem()")
-                : supervisor.errorSince(call.sinceNanos);
-        return cause.isPresent() && call.future.completeExceptionally(call.failure.apply(cause.get()));
+                : supervisor.errorSince(call.startNanos);
+        cause.map(call.failure).ifPresent(call.future::completeExceptionally);
     }
 }

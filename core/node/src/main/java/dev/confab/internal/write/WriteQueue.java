@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -137,10 +138,13 @@ final class WriteQueue {
 
     /** The write is overdue on a sick node. It may have been dropped with its lock or its place in the queue. */
     private synchronized RuntimeException giveUp(CompletableFuture<Outcome> result, String why) {
-        holders.values().remove(result);
-        waiting.stream().filter(each -> each.result == result).findFirst().ifPresent(this::remove);
-        repair();
-        return Writer.overdue(why);
+        Optional<Waiting> queued = waiting.stream().filter(each -> each.result == result).findFirst();
+        boolean isUnsent = queued.isPresent() && queued.get() != busy;
+        queued.ifPresent(this::remove);
+        if (holders.values().remove(result) || queued.isPresent()) {
+            repair();
+        }
+        return isUnsent ? notWritten(why) : Writer.overdue(why);
     }
 
     private synchronized void repair() {
