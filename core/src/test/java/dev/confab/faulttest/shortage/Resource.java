@@ -45,6 +45,7 @@ enum Resource {
     abstract Object take(boolean isScarce) throws IOException, InterruptedException;
 
     /** Takes all of it, and for that long whatever becomes free. Then releases it, and returns whether it ran out. */
+    @SuppressWarnings("UnsafeFinalization") // an enum's finalizer does nothing
     boolean exhaust(long holdNanos) throws IOException, InterruptedException {
         Taken taken = null;
         boolean hasRunOut = false;

@@ -154,6 +154,7 @@ public final class CommitPublisher implements LedgerListener {
                 take(step, news);
                 if (step.before().revision() == 0 && !hasForeignLedger) {
                     onFirstCommit.accept(step.commit());
+                    onFirstCommit = replayed -> {}; // a reopened ledger applies its log again
                 }
             }
             Ledger own = ledger;

@@ -137,6 +137,7 @@ final class WriteQueue {
     }
 
     /** The write is overdue on a sick node. It may have been dropped with its lock or its place in the queue. */
+    @SuppressWarnings({"ReferenceEquality", "UndefinedEquals"}) // a write is known by its future
     private synchronized RuntimeException giveUp(CompletableFuture<Outcome> result, String why) {
         Optional<Waiting> queued = waiting.stream().filter(each -> each.result == result).findFirst();
         boolean isUnsent = queued.isPresent() && queued.get() != busy;

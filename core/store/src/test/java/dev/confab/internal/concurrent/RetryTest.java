@@ -242,7 +242,7 @@ final class RetryTest {
         for (int i = 0; i < 10 * seconds; i++) {
             now.addAndGet(100_000_000L);
             supervisor.repair();
-            for (Alarm alarm : alarms) {
+            for (Alarm alarm : List.copyOf(alarms)) {
                 if (alarm.atNanos() <= now.get() && alarms.remove(alarm)) {
                     alarm.task().run();
                 }
