@@ -10,7 +10,7 @@ enum Resource {
     HEAP {
         @Override
         Object take(boolean isScarce) {
-            return new byte[isScarce ? 256 : 32 * 1024];
+            return new byte[isScarce ? 256 : 250 * 1024];
         }
     },
     DIRECT_MEMORY {

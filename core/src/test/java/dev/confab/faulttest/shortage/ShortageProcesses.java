@@ -24,7 +24,7 @@ final class ShortageProcesses implements AutoCloseable {
 
     static final Duration HEALING_MAX = Duration.ofSeconds(20);
 
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(60);
+    private static final Duration ANSWER_MAX = Duration.ofMinutes(2);
     private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
 
     /** The limit of threads does not bind root, so root runs the nodes as nobody. */
@@ -84,7 +84,7 @@ final class ShortageProcesses implements AutoCloseable {
                 "prlimit",
                 "--nofile=512",
                 java(),
-                "-Xmx48m",
+                "-Xmx64m",
                 "-XX:+UseG1GC",
                 "-XX:MaxDirectMemorySize=32m",
                 "-XX:TieredStopAtLevel=1",

@@ -1,6 +1,7 @@
 package dev.confab.internal.gossip;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -18,13 +19,15 @@ public final class Stepper {
 
     private final List<? extends Steppable> parts;
     private final LongSupplier nanoTime;
+    private final Consumer<Error> onError;
     private final long[] partDueNanos;
     private long lastNanos;
     private long dueNanos;
     private volatile boolean isAwake = true;
 
-    /** The first step is due at once. */
-    public Stepper(List<? extends Steppable> parts, LongSupplier nanoTime) {
+    /** The first step is due at once. A part's {@code Error} is reported, and the later parts still get their step. */
+    public Stepper(List<? extends Steppable> parts, LongSupplier nanoTime, Consumer<Error> onError) {
+        this.onError = onError;
         this.parts = parts;
         this.partDueNanos = new long[parts.size()];
         this.nanoTime = nanoTime;
@@ -72,23 +75,18 @@ public final class Stepper {
         lastNanos = now;
         dueNanos = now + TICK_NANOS; // also if a part fails
         isAwake = true;
-        stepFrom(0);
+        for (int part = 0; part < parts.size(); part++) {
+try {
+parts.get(part).onTick();
+} catch (Error e) {
+onError.accept(e);
+}
+}
         isAwake = false; // before the parts are asked: what comes after that they may not know of
         for (int part = 0; part < parts.size(); part++) {
             updateDue(part);
         }
         scheduleFirstDue();
-    }
-
-    /** A part that fails does not keep the later ones from their step. */
-    private void stepFrom(int part) {
-        if (part < parts.size()) {
-            try {
-                parts.get(part).onTick();
-            } finally {
-                stepFrom(part + 1);
-            }
-        }
     }
 
     private void updateDue(int part) {

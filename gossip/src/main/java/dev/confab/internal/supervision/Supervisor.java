@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ public final class Supervisor {
     static final long PAUSE_NANOS_MAX = 2_000_000_000L;
 
     private static final long WARNING_PAUSE_NANOS = 10_000_000_000L;
+    private static final long GIVE_WAY_NANOS = 10_000_000L;
     private static final Log log = Log.of(Supervisor.class);
 
     private final String node;
@@ -175,6 +177,18 @@ public final class Supervisor {
         lastError = error;
         hasNewError = true;
         wakeLoop.run();
+        if (Shortage.of(error) == Shortage.HEAP) {
+            giveWay();
+        }
+    }
+
+    /**
+     * Each failed allocation costs full collections under an unfair lock. A thread that tried again at once would starve the application's
+     * thread that is about to fail and free the heap.
+     */
+    private static void giveWay() {
+        LockSupport.parkNanos(1); // uses up a permit
+        LockSupport.parkNanos(GIVE_WAY_NANOS);
     }
 
     void logBug(String part, Throwable bug) {

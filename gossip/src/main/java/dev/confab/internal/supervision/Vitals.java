@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one thread or part of a node reports to its {@link Supervisor}. Reporting allocates nothing and never throws. Do not report what
+ * What one thread or part of a node reports to its {@link Supervisor}. Reporting allocates nothing and never throws; without heap it pauses briefly. Do not report what
  * the application's code throws. Thread-safe.
  */
 public final class Vitals {

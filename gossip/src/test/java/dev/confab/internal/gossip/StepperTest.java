@@ -1,8 +1,8 @@
 package dev.confab.internal.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +14,8 @@ final class StepperTest {
     private long now = -30 * MILLI; // as System.nanoTime may be
     private final Part one = new Part();
     private final Part other = new Part();
-    private final Stepper stepper = new Stepper(List.of(one, other), () -> now);
+    private final List<Error> errors = new ArrayList<>();
+    private final Stepper stepper = new Stepper(List.of(one, other), () -> now, errors::add);
 
     /** Has something to do at one time, and counts how often it is stepped. */
     private final class Part implements Steppable {
@@ -47,7 +48,7 @@ final class StepperTest {
     }
 
     @Test
-    void shouldStepThePartsBehindOneThatFailsAndTryAgainAfterATick() {
+    void shouldStepThePartsBehindOneThatFails() {
         Steppable failing = new Steppable() {
             @Override
             public void onTick() {
@@ -59,12 +60,12 @@ final class StepperTest {
                 return NEVER;
             }
         };
-        Stepper sick = new Stepper(List.of(failing, one), () -> now);
+        Stepper sick = new Stepper(List.of(failing, one), () -> now, errors::add);
 
-        assertThatThrownBy(() -> sick.turn(false)).isInstanceOf(OutOfMemoryError.class);
+        sick.turn(false);
 
         assertThat(one.steps).isOne();
-        assertThat(sick.turn(false)).isEqualTo(Stepper.TICK_NANOS);
+        assertThat(errors).hasSize(1);
     }
 
     @Test

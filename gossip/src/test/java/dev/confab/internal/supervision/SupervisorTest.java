@@ -87,14 +87,16 @@ final class SupervisorTest {
     @Test
     void shouldNoteAFailureWithoutAllocating() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long before = threads.getCurrentThreadAllocatedBytes();
+        long leastBytes = Long.MAX_VALUE; // the JVM itself allocates when it links or compiles
 
-        for (int i = 0; i < 1_000; i++) {
+        for (int i = 0; i < 10; i++) {
+            long before = threads.getCurrentThreadAllocatedBytes();
             part.failed(noHeap);
             part.broke(noHeap);
+            leastBytes = Math.min(leastBytes, threads.getCurrentThreadAllocatedBytes() - before);
         }
 
-        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(8 * 1_000);
+        assertThat(leastBytes).isZero();
     }
 
     @Test

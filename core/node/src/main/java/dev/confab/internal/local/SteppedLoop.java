@@ -23,7 +23,7 @@ final class SteppedLoop implements NodeLoop {
 
     /** Steps those parts from now on. */
     void start(List<? extends Steppable> parts) {
-        Stepper started = new Stepper(parts, System::nanoTime);
+        Stepper started = new Stepper(parts, System::nanoTime, supervisor.watch("a step of the node loop")::failed);
         stepper = started;
         executor.pace(hasRun -> Math.min(supervisor.repair(), started.turn(hasRun)));
     }
