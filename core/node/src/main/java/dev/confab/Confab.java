@@ -682,7 +682,7 @@ public final class Confab implements AutoCloseable {
     /**
      * Writes all namespaces, labels and what else the cluster agreed on, the history as far as this node has it without a gap, and its
      * copies of labelled revisions to one checksummed file, in place of what was there; see {@link #restore}. It is of one revision, and
-     * the values are in it in the clear unless they are sealed. Commits go on meanwhile. Blocks on the disk, and holds history and copies in memory meanwhile.
+     * the values are in it in the clear unless they are sealed. Commits go on meanwhile. Blocks on the disk.
      *
      * @return the revision that it holds
      * @throws IllegalStateException where this node has no configuration of its own; see {@link #awaitReady}
@@ -690,11 +690,12 @@ public final class Confab implements AutoCloseable {
      */
     public long backup(Path file) {
         requireReady("a backup");
-        Backup backup = node.history().isOn()
+        try (Backup backup = node.history().isOn()
                 ? node.history().backup()
-                : Backup.of(node.replica().state());
-        BackupFile.write(file, backup);
-        return backup.state().revision();
+                : Backup.of(node.replica().state())) {
+            BackupFile.write(file, backup);
+            return backup.state().revision();
+        }
     }
 
     private void requireReady(String what) {

@@ -73,12 +73,7 @@ class ReleasedFormatsTest {
         byte[] label = Files.readAllBytes(only(written.resolve("history"), ".label"));
         assertThat(labelParts(label))
                 .isEqualTo(labelParts(Files.readAllBytes(only(data.resolve("history"), ".label"))));
-        byte[] released = Files.readAllBytes(file);
-        byte[] body = Arrays.copyOfRange(label, Integer.BYTES, label.length);
-        assertThat(Files.readAllBytes(written.resolve("backup"))) // ends with that label and a SHA-256
-                .hasSameSizeAs(released)
-                .startsWith(Arrays.copyOf(released, released.length - body.length - 32))
-                .containsSequence(body);
+        assertThat(written.resolve("backup")).hasSameBinaryContentAs(file);
         assertThat(BackupFile.read(written.resolve("backup")).state().head())
                 .isEqualTo(backup.state().head());
         byte[] history = Files.readAllBytes(only(written.resolve("history"), ".history"));

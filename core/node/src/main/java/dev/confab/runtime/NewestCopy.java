@@ -4,7 +4,7 @@ import dev.confab.gossip.wire.Head;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The newest copy of the configuration that was found in a cluster, held in memory. Immutable; not for applications to implement. */
+/** The newest copy of the configuration that was found in a cluster, held in memory and in temporary files. Immutable; not for applications to implement. */
 public interface NewestCopy {
 
     /** Its epoch and revision. */

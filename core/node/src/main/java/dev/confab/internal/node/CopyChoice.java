@@ -113,7 +113,7 @@ final class CopyChoice {
     }
 
     private BackupCatalog catalog(BackupLocation directory) {
-        return new BackupCatalog(directory, options.cluster(), new SecureRandom());
+        return new BackupCatalog(directory, options.cluster(), new SecureRandom(), options.dataDirectory());
     }
 
     private void takeBackupIfNewer(BackupCatalog backups) {

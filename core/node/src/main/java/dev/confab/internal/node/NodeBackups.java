@@ -10,6 +10,7 @@ import dev.confab.internal.backup.Continuation;
 import dev.confab.internal.backup.Lineage;
 import dev.confab.internal.backup.Origin;
 import dev.confab.internal.gossip.Steppable;
+import dev.confab.internal.history.BackupFile;
 import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
@@ -26,6 +27,7 @@ import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterLifecycle;
 import dev.confab.internal.write.BackupNotices;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -135,9 +137,10 @@ final class NodeBackups {
     }
 
     private BackupContext backupContext(BackupLocation location) {
+        Path spool = Objects.requireNonNullElse(context.options().dataDirectory(), BackupFile.TEMPORARY);
         return new BackupContext(
                 context.options().node(),
-                new BackupDirectory(location, context.options().cluster(), random),
+                new BackupDirectory(location, context.options().cluster(), random, spool),
                 context.clock(),
                 System::nanoTime,
                 context.threads().backups(),

@@ -202,8 +202,9 @@ public final class Recoverer {
     }
 
     private void begin(Recovered found, Backup copy, boolean isFromElsewhere) {
-        try (DataDirectory directory = DataDirectory.open(
-                place, options.cluster(), options.node(), random.nextLong(), System.currentTimeMillis())) {
+        try (copy;
+                DataDirectory directory = DataDirectory.open(
+                        place, options.cluster(), options.node(), random.nextLong(), System.currentTimeMillis())) {
             if (isFromElsewhere) {
                 Restorer.install(directory, options, copy);
             }

@@ -6,7 +6,6 @@ import dev.confab.internal.backup.BackupLocation;
 import dev.confab.internal.backup.RestoredPermissions;
 import dev.confab.internal.gossip.transport.TlsAccess;
 import dev.confab.internal.history.Backup;
-import dev.confab.internal.history.BackupFile;
 import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.Identity;
 import dev.confab.internal.local.LocalState;
@@ -51,7 +50,7 @@ public final class Restorer {
                 options,
                 file.toString(),
                 new BackupLocation.Directory(file.resolveSibling(".")),
-                beside -> BackupFile.read(file));
+                beside -> beside.readFile(file));
     }
 
     /** As {@link #restore(NodeOptions, Path)}, also from an object, or from the newest backup under a bucket's prefix. */
@@ -74,8 +73,9 @@ public final class Restorer {
     private static Restored restore(
             NodeOptions options, String file, BackupLocation parent, Function<BackupCatalog, Backup> read) {
         BackupLocation named = Objects.requireNonNullElse(options.backups(), parent);
-        try (BackupCatalog beside = new BackupCatalog(parent, options.cluster(), new SecureRandom());
-                BackupCatalog backups = new BackupCatalog(named, options.cluster(), new SecureRandom())) {
+        Path place = options.dataDirectory();
+        try (BackupCatalog beside = new BackupCatalog(parent, options.cluster(), new SecureRandom(), place);
+                BackupCatalog backups = new BackupCatalog(named, options.cluster(), new SecureRandom(), place)) {
             Stream.of(beside, backups).filter(BackupCatalog::isInUse).forEach(BackupCatalog::requireCurrent);
             return restore(options, file, () -> read.apply(beside), backups);
         }
@@ -97,8 +97,9 @@ public final class Restorer {
         Rules.requireKnown(backup.state(), "backup " + file);
         Random random = new SecureRandom();
         long epoch = Math.max(backup.state().head().epoch().counter(), highestEpoch(options, backups)) + 1;
-        try (DataDirectory directory = DataDirectory.open(
-                place, options.cluster(), options.node(), random.nextLong(), System.currentTimeMillis())) {
+        try (backup;
+                DataDirectory directory = DataDirectory.open(
+                        place, options.cluster(), options.node(), random.nextLong(), System.currentTimeMillis())) {
             requireUnused(directory);
             install(directory, options, backup);
             return begin(directory, options, backup, epoch);

@@ -1,27 +1,43 @@
 package dev.confab.internal.backup;
 
+import dev.confab.gossip.wire.Head;
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.history.BackupFile;
+import dev.confab.internal.state.State;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a backups directory for a recovery or a manual restore. Writes nothing. Thread-safe; each call blocks on the directory. */
 public final class BackupCatalog implements AutoCloseable {
 
     private final BackupDirectory directory;
+    private final Path spool;
 
     /** A backup and its file. */
     public record Found(String file, Backup backup) {}
 
     public BackupCatalog(BackupLocation location, String cluster, Random random) {
-        this.directory = new BackupDirectory(location, cluster, random);
+        this(location, cluster, random, null);
+    }
+
+    /** Spools in that data directory or, until it exists, in the nearest one above it. */
+    public BackupCatalog(BackupLocation location, String cluster, Random random, @Nullable Path dataDirectory) {
+        Path spool = dataDirectory == null ? null : dataDirectory.toAbsolutePath();
+        while (spool != null && !Files.isDirectory(spool)) {
+            spool = spool.getParent();
+        }
+        this.spool = spool == null ? BackupFile.TEMPORARY : spool;
+        this.directory = new BackupDirectory(location, cluster, random, this.spool);
     }
 
     /** Whether the directory can be listed and has files of this cluster name. */
@@ -43,10 +59,10 @@ public final class BackupCatalog implements AutoCloseable {
         long highest = listing.heartbeats().stream().map(this::epochOfHeartbeat).reduce(0L, Math::max);
         Set<Long> read = new HashSet<>();
         for (StoredBackup stored : newestFirst(listing)) {
-            Backup backup = read.contains(stored.generation()) ? null : readIfIntact(stored);
-            if (backup != null) {
+            State state = read.contains(stored.generation()) ? null : stateIfIntact(stored);
+            if (state != null) {
                 read.add(stored.generation());
-                highest = Math.max(highest, backup.state().head().epoch().counter());
+                highest = Math.max(highest, state.head().epoch().counter());
             }
         }
         return highest;
@@ -60,27 +76,24 @@ public final class BackupCatalog implements AutoCloseable {
      */
     public Optional<Found> newest(@Nullable UUID clusterId) {
         UUID wanted = clusterId;
-        Found newest = null;
+        StoredBackup newest = null;
+        Head head = Head.EMPTY;
         Set<Long> read = new HashSet<>();
         for (StoredBackup stored : newestFirst(list())) {
             if (!read.add(stored.generation())) {
                 continue;
             }
-            Backup backup = newest == null ? read(stored) : readIfIntact(stored);
-            if (backup != null
-                    && (wanted == null
-                            || wanted.equals(backup.state().settings().clusterId()))) {
-                wanted = backup.state().settings().clusterId();
-                if (newest == null
-                        || newest.backup()
-                                .state()
-                                .head()
-                                .isBehind(backup.state().head())) {
-                    newest = new Found(stored.file(), backup);
+            State state = newest == null ? read(stored, directory::summarize).state() : stateIfIntact(stored);
+            if (state != null
+                    && (wanted == null || wanted.equals(state.settings().clusterId()))) {
+                wanted = state.settings().clusterId();
+                if (newest == null || head.isBehind(state.head())) {
+                    newest = stored;
+                    head = state.head();
                 }
             }
         }
-        return Optional.ofNullable(newest);
+        return Optional.ofNullable(newest).map(stored -> new Found(stored.file(), read(stored, directory::read)));
     }
 
     /** The backup with which a new cluster would begin, whichever cluster wrote it. */
@@ -100,11 +113,12 @@ public final class BackupCatalog implements AutoCloseable {
     /** Reads the {@link #lastWritten} backup. */
     public Backup readLastWritten() {
         try {
-            return read(directory
+            return directory
                     .listWithoutMarker()
                     .newest()
+                    .map(stored -> read(stored, directory::read))
                     .orElseThrow(() -> new IllegalStateException(
-                            directory + " has no backup of this cluster; check the prefix and the cluster's name")));
+                            directory + " has no backup of this cluster; check the prefix and the cluster's name"));
         } catch (IOException e) {
             throw new IllegalStateException(directory.explain(e), e);
         }
@@ -113,6 +127,11 @@ public final class BackupCatalog implements AutoCloseable {
     /** Reads the backup of that name, as {@link BackupFile#read} does. */
     public Backup readFile(String name) {
         return directory.read(name);
+    }
+
+    /** Reads a local file, as {@link BackupFile#read} does. */
+    public Backup readFile(Path file) {
+        return BackupFile.read(file.toString(), () -> Files.newInputStream(file), spool);
     }
 
     private long epochOfHeartbeat(long generation) {
@@ -126,18 +145,18 @@ public final class BackupCatalog implements AutoCloseable {
         }
     }
 
-    private Backup read(StoredBackup stored) {
+    private static <T> T read(StoredBackup stored, Function<String, T> reader) {
         try {
-            return directory.read(stored.name());
+            return reader.apply(stored.name());
         } catch (IllegalStateException e) {
             throw new IllegalStateException(
                     e.getMessage() + ". It may be the newest copy; move it away to continue without it", e);
         }
     }
 
-    private @Nullable Backup readIfIntact(StoredBackup stored) {
+    private @Nullable State stateIfIntact(StoredBackup stored) {
         try {
-            return directory.read(stored.name());
+            return directory.summarize(stored.name()).state();
         } catch (IllegalStateException | UncheckedIOException e) {
             return null;
         }

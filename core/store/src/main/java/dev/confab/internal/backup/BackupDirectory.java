@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,24 +37,31 @@ public final class BackupDirectory implements AutoCloseable {
     private final Random random;
     private final String heartbeatWriter;
     private final String backupWriter;
+    private final Path spool;
 
     /** Does not block. Throws {@link IllegalStateException} for a bucket without the AWS SDK. */
     public BackupDirectory(BackupLocation location, String cluster, Random random) {
-        this(location, open(location, random), cluster, random);
+        this(location, cluster, random, BackupFile.TEMPORARY);
     }
 
-    BackupDirectory(BackupLocation location, BackupStore store, String cluster, Random random) {
+    /** As the other, with a local directory for temporary copies of backups. */
+    public BackupDirectory(BackupLocation location, String cluster, Random random, Path spool) {
+        this(location, open(location, random, spool), cluster, random, spool);
+    }
+
+    BackupDirectory(BackupLocation location, BackupStore store, String cluster, Random random, Path spool) {
         String process = HexFormat.of().toHexDigits(random.nextLong());
         this.location = location;
         this.cluster = cluster;
         this.store = store;
+        this.spool = spool;
         this.names = new BackupNames(cluster);
         this.random = random;
         this.heartbeatWriter = process + "-heartbeat";
         this.backupWriter = process + "-backup";
     }
 
-    static BackupStore open(BackupLocation location, Random random) {
+    static BackupStore open(BackupLocation location, Random random, Path spool) {
         AwsSdk.requireFor(location);
         return location instanceof BackupLocation.Directory directory
                 ? new DirectoryStore(directory.path())
@@ -147,7 +155,11 @@ public final class BackupDirectory implements AutoCloseable {
 
     /** As {@link BackupFile#read}. */
     Backup read(String name) {
-        return BackupFile.read(location.file(name), () -> store.read(name));
+        return BackupFile.read(location.file(name), () -> store.read(name), spool);
+    }
+
+    BackupFile.Summary summarize(String name) {
+        return BackupFile.summarize(location.file(name), () -> store.read(name));
     }
 
     StoredBackup write(long generation, Backup backup, Instant now) throws IOException {

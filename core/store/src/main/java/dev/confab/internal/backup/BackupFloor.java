@@ -42,7 +42,7 @@ public final class BackupFloor {
         return directory
                 .readHeartbeat(backup.generation())
                 .map(Heartbeat::lineage)
-                .orElseGet(() -> Lineage.of(directory.read(backup.name()).state()));
+                .orElseGet(() -> Lineage.of(directory.summarize(backup.name()).state()));
     }
 
     /** What a pod waits for although a leader confirms its state. An unreadable directory, or another cluster's, does not count. */

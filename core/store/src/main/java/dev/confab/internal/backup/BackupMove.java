@@ -118,7 +118,7 @@ public final class BackupMove {
             Listing listing = target.list();
             target.requireNotRetired(listing);
             Optional<State> present =
-                    listing.newest().map(stored -> target.read(stored.name()).state());
+                    listing.newest().map(stored -> target.summarize(stored.name()).state());
             require(
                     old.isPresent() || present.isPresent(),
                     "neither place has a backup; wait until the leader has written one");

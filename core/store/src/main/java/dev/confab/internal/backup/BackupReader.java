@@ -3,13 +3,14 @@ package dev.confab.internal.backup;
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.state.Rules;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the backup that a cluster would begin with, and keeps it while a node waits. Thread-safe. */
 final class BackupReader {
 
     private final BackupDirectory directory;
-    private volatile @Nullable Loaded last;
+    private final AtomicReference<@Nullable Loaded> last = new AtomicReference<>();
 
     record Loaded(StoredBackup stored, Backup backup) {}
 
@@ -19,11 +20,11 @@ final class BackupReader {
 
     /** Blocks on the directory, unless it has that backup. */
     Backup read(StoredBackup stored) {
-        Loaded loaded = last;
+        Loaded loaded = last.get();
         if (loaded == null || !loaded.stored().equals(stored)) {
             drop();
             loaded = new Loaded(stored, load(stored));
-            last = loaded;
+            last.set(loaded);
         }
         return loaded.backup();
     }
@@ -31,7 +32,12 @@ final class BackupReader {
     private Backup load(StoredBackup stored) {
         try {
             Backup backup = directory.read(stored.name());
-            Rules.requireKnown(backup.state(), "backup " + stored.file());
+            try {
+                Rules.requireKnown(backup.state(), "backup " + stored.file());
+            } catch (RuntimeException e) {
+                backup.close();
+                throw e;
+            }
             return backup;
         } catch (IllegalStateException e) {
             throw new IllegalStateException(
@@ -42,12 +48,13 @@ final class BackupReader {
         }
     }
 
-    Optional<Loaded> last() {
-        return Optional.ofNullable(last);
+    /** Hands the backup over to the caller, who closes it. */
+    Optional<Loaded> take() {
+        return Optional.ofNullable(last.getAndSet(null));
     }
 
-    /** Frees the memory. */
+    /** Frees the memory and the spool. */
     void drop() {
-        last = null;
+        take().ifPresent(loaded -> loaded.backup().close());
     }
 }

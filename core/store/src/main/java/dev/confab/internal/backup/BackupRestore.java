@@ -126,11 +126,11 @@ final class BackupRestore {
 
     /** Logs what the cluster began with, and hands the history in the backup to this node's. Returns whether it had read one. Does not block. */
     boolean onFirstCommit(Commit first, History history) {
-        BackupReader.Loaded loaded = reader.last().orElse(null);
-        dropBackup();
+        BackupReader.Loaded loaded = reader.take().orElse(null);
         if (loaded == null) {
             return false; // there is none, or this founder did not read it and gets the history from the others
         } else if (!follows(first, loaded.backup())) {
+            loaded.backup().close();
             if (first.revision() == 1) {
                 log.warn(
                         "[{}] the cluster began empty although {} exists: its leader has another directory or none."

@@ -82,7 +82,9 @@ final class BackupWriter {
             if (newest(state)
                     .filter(found -> found.revision() >= state.revision())
                     .isEmpty()) {
-                write(generation, state, source.get());
+                try (Backup backup = source.get()) {
+                    write(generation, state, backup);
+                }
             }
         }
     }
@@ -179,7 +181,7 @@ final class BackupWriter {
     private Lineage lineageIn(StoredBackup backup) {
         Owned read = lastRead;
         if (read == null || !read.backup().equals(backup)) {
-            read = new Owned(backup, Lineage.of(directory.read(backup.name()).state()));
+            read = new Owned(backup, Lineage.of(directory.summarize(backup.name()).state()));
             lastRead = read;
         }
         return read.lineage();

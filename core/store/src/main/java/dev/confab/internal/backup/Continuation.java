@@ -58,7 +58,7 @@ public final class Continuation implements Steppable {
     }
 
     /** @param done completes when the claim is lost or the epoch has its first commit */
-    private record Attempt(Claim claim, Backup backup, Epoch next, CompletableFuture<Void> done) {}
+    private record Attempt(Claim claim, BackupReader.Loaded loaded, Epoch next, CompletableFuture<Void> done) {}
 
     private final BackupContext context;
     private final Replica replica;
@@ -131,8 +131,7 @@ public final class Continuation implements Steppable {
             reader.drop();
             return missingBackup(reading);
         }
-        Backup backup = reader.read(last.get());
-        State state = backup.state();
+        State state = reader.read(last.get()).state();
         requireClosedThere(
                 state,
                 own.map(closed -> closed.head().epoch())
@@ -150,7 +149,7 @@ public final class Continuation implements Steppable {
             context.directory().requireWritable();
             ClosedEpoch closed = own.orElseGet(() -> ClosedEpoch.of(state, random));
             host.store(closed);
-            begin(reading, backup, closed.next());
+            begin(reading, state, closed.next());
         }
         return objection.map(why -> "the continuation of the cluster that closed with the backup of revision "
                 + state.revision() + ": " + why);
@@ -192,30 +191,32 @@ public final class Continuation implements Steppable {
                         + " if the backup is lost, run confab recover");
     }
 
-    private synchronized void begin(HeartbeatWatch.Reading reading, Backup backup, Epoch next) {
-        if (isPossible()) {
-            Lineage lineage = new Lineage(backup.state().settings().clusterId(), next);
-            Heartbeat first =
-                    new Heartbeat(lineage, context.node().name(), backup.state().revision(), Heartbeat.Phase.OPEN);
+    private synchronized void begin(HeartbeatWatch.Reading reading, State state, Epoch next) {
+        BackupReader.Loaded loaded = isPossible() ? reader.take().orElse(null) : null;
+        if (loaded != null) {
+            Lineage lineage = new Lineage(state.settings().clusterId(), next);
+            Heartbeat first = new Heartbeat(lineage, context.node().name(), state.revision(), Heartbeat.Phase.OPEN);
             lastAttempt = new CompletableFuture<>();
-            attempt = new Attempt(new Claim(context.directory(), reading, first), backup, next, lastAttempt);
+            attempt = new Attempt(new Claim(context.directory(), reading, first), loaded, next, lastAttempt);
         }
     }
 
     private void advance(Attempt begun) throws IOException {
-        boolean isOvertaken = !Continuations.mayReplace(
-                begun.backup().state(), replica.state().head());
+        Backup backup = begun.loaded().backup();
+        boolean isOvertaken =
+                !Continuations.mayReplace(backup.state(), replica.state().head());
         try {
             begun.claim().step();
         } finally {
             if (begun.claim().isLost() || (begun.claim().isWon() && isOvertaken)) {
                 attempt = null;
+                backup.close();
                 begun.done().complete(null);
             }
         }
         if (begun.claim().isWon() && !isOvertaken) {
-            long revision = begun.backup().state().revision();
-            host.lead(begun.backup(), begun.next());
+            long revision = backup.state().revision();
+            host.lead(backup, begun.next());
             attempt = null;
             log.info(
                     "[{}] continues the cluster that closed at revision={}, in epoch {}; nothing was lost",

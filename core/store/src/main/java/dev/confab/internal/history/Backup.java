@@ -12,24 +12,30 @@ import java.util.List;
 
 /**
  * A state and the commits that led to it, as far back as the node that was asked remembers all of them, and its copies of labelled
- * revisions. Labels and all else that the cluster knows about the configuration are in the state. Immutable by agreement.
+ * revisions. Labels and all else that the cluster knows about the configuration are in the state. The lists may be
+ * {@link BackupParts}, whose files stay open until this is closed or collected; the state can still be used then. Thread-safe.
  *
  * @param base the revision before the first record
  * @param records of all commits from there to the state, oldest first
- * @param labelled copies, which may be of what was long before
+ * @param labelled encoded copies, which may be of what was long before
  */
-public record Backup(State state, long base, long baseMillis, List<byte[]> records, List<LabelSnapshot> labelled) {
+public record Backup(
+        State state, long base, long baseMillis, List<byte[]> records, List<byte[]> labelled, Runnable onClose)
+        implements AutoCloseable {
 
     /** @throws MalformedException if the records do not lead to the state */
     public Backup {
-        records = List.copyOf(records);
-        labelled = List.copyOf(labelled);
         requireChained(state, base, records);
     }
 
     /** Returns a backup without a history. */
     public static Backup of(State state) {
-        return new Backup(state, state.revision(), state.time().toEpochMilli(), List.of(), List.of());
+        return of(state, List.of());
+    }
+
+    /** Returns a backup with labelled revisions, but without commits. */
+    public static Backup of(State state, List<byte[]> labelled) {
+        return new Backup(state, state.revision(), state.time().toEpochMilli(), List.of(), labelled, () -> {});
     }
 
     /** The oldest revision that can be read in it. */
@@ -47,22 +53,28 @@ public record Backup(State state, long base, long baseMillis, List<byte[]> recor
         HistorySegments.requireKnownFormats(directory);
         HistorySegments segments = new HistorySegments(node, directory, options.bytesMax());
         segments.clear(); // also for a backup without history: the node would follow the commits that are there
-        for (LabelSnapshot labelSnapshot : labelled) {
-            segments.write(labelSnapshot);
+        for (byte[] copy : labelled) {
+            segments.write(LabelSnapshot.decode(copy));
         }
-        List<RecordLocation.Kept> left = new ArrayList<>();
-        records.forEach(bytes -> left.add(new RecordLocation.Kept(bytes)));
-        long from = base;
-        long fromMillis = baseMillis;
-        while (!left.isEmpty()) {
-            int written = segments.append(from, fromMillis, left).size();
-            from += written;
-            fromMillis = millisOf(from);
-            left.subList(0, written).clear();
+        for (int done = 0; done < records.size(); ) {
+            List<RecordLocation.Kept> batch = new ArrayList<>();
+            for (int i = done, bytes = 0; i < records.size() && bytes < PeerReads.ANSWER_BYTES_MAX; i++) {
+                batch.add(new RecordLocation.Kept(records.get(i)));
+                bytes += batch.get(i - done).length();
+            }
+            done += segments.append(base + done, millisOf(base + done), batch).size();
         }
     }
 
+    @Override
+    public void close() {
+        onClose.run();
+    }
+
     long millisOf(long revision) {
+        if (revision == base) {
+            return baseMillis;
+        }
         return CommitRecord.decode(records.get((int) (revision - base - 1)))
                 .commit()
                 .time()

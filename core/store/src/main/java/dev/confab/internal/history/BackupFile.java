@@ -21,9 +21,9 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * A {@link Backup} in one file: a magic word, the format's version, the state with its length in front, the revision and time at
@@ -31,6 +31,9 @@ import java.util.List;
  * labelled revisions, and the SHA-256 of all that.
  */
 public final class BackupFile {
+
+    /** Where a process without a data directory spools. */
+    public static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir"));
 
     private static final byte[] MAGIC = "confab-k".getBytes(StandardCharsets.US_ASCII);
     private static final int FORMAT = 1;
@@ -65,20 +68,14 @@ public final class BackupFile {
         StateCodec.write(backup.state(), data);
         data.writeLong(backup.base());
         data.writeLong(backup.baseMillis());
-        data.writeInt(backup.records().size());
-        for (byte[] record : backup.records()) {
-            write(record, data);
-        }
-        data.writeInt(backup.labelled().size());
-        for (LabelSnapshot labelled : backup.labelled()) {
-            write(labelled.encode(), data);
+        for (List<byte[]> parts : List.of(backup.records(), backup.labelled())) {
+            data.writeInt(parts.size());
+            for (byte[] part : parts) {
+                data.writeInt(part.length);
+                data.write(part);
+            }
         }
         out.write(digest.digest());
-    }
-
-    private static void write(byte[] part, DataOutputStream data) throws IOException {
-        data.writeInt(part.length);
-        data.write(part);
     }
 
     /**
@@ -88,7 +85,7 @@ public final class BackupFile {
      * @throws UncheckedIOException where it cannot be read
      */
     public static Backup read(Path file) {
-        return read(file.toString(), () -> Files.newInputStream(file));
+        return read(file.toString(), () -> Files.newInputStream(file), TEMPORARY);
     }
 
     /** Opens the bytes of a backup. */
@@ -96,27 +93,46 @@ public final class BackupFile {
         InputStream open() throws IOException;
     }
 
-    /** As {@link #read(Path)}; the name is for messages. */
-    public static Backup read(String file, Source source) {
+    /** What a backup has, apart from the commits and labelled revisions themselves. */
+    public record Summary(State state, long base, long baseMillis, int records) {}
+
+    private interface Sink {
+        void accept(byte[] part) throws IOException;
+    }
+
+    /** As {@link #read(Path)}; the name is for messages. Spools the history in that directory, so what was checked is what is used. */
+    public static Backup read(String file, Source source, Path spool) {
+        BackupParts parts = new BackupParts();
+        try {
+            return scan(file, source, part -> parts.spool(part, spool), found -> {
+                Backup backup = parts.toBackup(found.state(), found.base(), found.baseMillis(), found.records());
+                backup.labelled().forEach(LabelSnapshot::decode);
+                return backup;
+            });
+        } catch (RuntimeException | Error e) {
+            parts.close();
+            throw e;
+        }
+    }
+
+    /** Verifies the checksum without keeping the history. Throws as {@link #read(Path)}. */
+    public static Summary summarize(String file, Source source) {
+        return scan(file, source, part -> {}, found -> found);
+    }
+
+    private static <T> T scan(String file, Source source, Sink parts, Function<Summary, T> whenVerified) {
         MessageDigest digest = Sha256.digest();
         try (InputStream in = new BufferedInputStream(source.open())) {
             DataInputStream data = new DataInputStream(new DigestInputStream(in, digest));
             requireHeader(file, data);
             State state = StateCodec.read(data, data.readInt());
-            long base = data.readLong();
-            long baseMillis = data.readLong();
-            List<byte[]> records = all(data);
-            List<byte[]> labelled = all(data);
+            Summary found = new Summary(state, data.readLong(), data.readLong(), copyParts(data, parts));
+            copyParts(data, parts);
             byte[] expected = digest.digest();
             if (!Arrays.equals(expected, in.readNBytes(HASH_BYTES)) || in.read() >= 0) {
                 throw new MalformedException("its checksum does not fit");
             }
-            return new Backup(
-                    state,
-                    base,
-                    baseMillis,
-                    records,
-                    labelled.stream().map(LabelSnapshot::decode).toList());
+            return whenVerified.apply(found);
         } catch (NoSuchFileException e) {
             throw new IllegalStateException(
                     "backup " + file + " does not exist; write one with Confab.backup(path)", e);
@@ -141,13 +157,12 @@ public final class BackupFile {
         }
     }
 
-    private static List<byte[]> all(DataInputStream in) throws IOException {
-        int count = in.readInt();
-        List<byte[]> all = new ArrayList<>();
+    private static int copyParts(DataInputStream in, Sink parts) throws IOException {
+        int count = Math.max(0, in.readInt());
         for (int i = 0; i < count; i++) {
-            all.add(bytes(in));
+            parts.accept(bytes(in));
         }
-        return all;
+        return count;
     }
 
     /** It grows as it reads: a length that is wrong allocates nothing. */

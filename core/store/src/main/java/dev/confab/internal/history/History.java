@@ -505,7 +505,7 @@ public final class History implements ReplicaObserver, AutoCloseable {
 
     /**
      * Returns the present state with all commits that led to it, as far back as none is missing, and the copies of labelled revisions.
-     * The files are read while others may write.
+     * Later commits and compactions do not affect it. The caller closes it.
      *
      * @throws IllegalStateException where the history is off
      * @throws UncheckedIOException where a record cannot be read
@@ -516,13 +516,15 @@ public final class History implements ReplicaObserver, AutoCloseable {
     }
 
     /**
-     * Takes over the history and the labelled revisions in the backup from which the cluster was founded or is continued. Does not block.
+     * Takes over the history and the labelled revisions in the backup from which the cluster was founded or is continued, and closes it. Does not block.
      *
      * @param first the cluster's first commit, which follows the backup; the replica has it already. Null if the replica is at the backup
      */
     public void adopt(Backup backup, @Nullable Commit first) {
         if (options.isOn()) {
             later(() -> new BackupAdoption(node, historyStore).adopt(backup, first), Duration.ZERO);
+        } else {
+            backup.close();
         }
     }
 

@@ -7,11 +7,13 @@ import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
 import dev.confab.history.PastCommit;
 import dev.confab.history.PastView;
+import dev.confab.internal.history.StoredLabelSnapshots.Copy;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -195,33 +197,41 @@ final class HistoryReads {
 
     /** The present state with all commits that led to it, as far back as none is missing, and all labelled copies. */
     Backup backup() {
-        return read(STORE, reading -> {
-            Whole found = history.look(historyState -> Whole.of(historyState, reading));
-            List<LabelSnapshot> labelled = new ArrayList<>();
-            for (StoredLabelSnapshots.Copy copy : found.labelled()) {
-                labelled.add(LabelSnapshotCopier.read(copy));
+        return read(STORE, unused -> {
+            Whole found = history.look(Whole::of);
+            BackupParts parts = new BackupParts();
+            try {
+                for (RecordLocation record : found.records()) {
+                    parts.pin(record);
+                }
+                int records = parts.size();
+                for (Copy copy : found.labelled()) { // too many files to keep open
+                    Path spool = copy.file() == null ? BackupFile.TEMPORARY : copy.file().resolveSibling(".");
+                    parts.spool(LabelSnapshotCopier.read(copy).encode(), spool);
+                }
+                return parts.toBackup(found.present(), found.from(), found.millis(), records);
+            } catch (IOException | RuntimeException | Error e) {
+                parts.close();
+                throw e;
             }
-            return new Backup(
-                    found.present(), found.from(), found.fromMillis(), reading.bytes(found.revisions()), labelled);
         });
     }
 
     private record Whole(
-            State present, long from, long fromMillis, List<Long> revisions, List<StoredLabelSnapshots.Copy> labelled) {
+            State present, long from, long millis, List<RecordLocation> records, List<Copy> labelled) {
 
-        static Whole of(HistoryState historyState, RecordReader reading) {
+        static Whole of(HistoryState historyState) {
             HistoryIndex index = historyState.index();
             // Without the founding, a restored node could not prove the next commit to its peers.
             boolean hasFounding = index.wholeFrom() == 1 && !(index.body(1) instanceof RecordLocation.Gone);
             long from = hasFounding ? 0 : index.wholeFrom();
-            List<Long> revisions =
-                    LongStream.rangeClosed(from + 1, index.last()).boxed().toList();
-            reading.take(index, revisions);
             return new Whole(
                     historyState.latest(),
                     from,
                     hasFounding ? 0 : index.millisOf(from),
-                    revisions,
+                    LongStream.rangeClosed(from + 1, index.last())
+                            .mapToObj(index::body)
+                            .toList(),
                     historyState.labelSnapshots().copies().all());
         }
     }
@@ -249,7 +259,7 @@ final class HistoryReads {
         }
     }
 
-    private static UncheckedIOException unreadable(String what, IOException cause) {
+    static UncheckedIOException unreadable(String what, IOException cause) {
         return new UncheckedIOException("the history of " + what + " could not be read", cause);
     }
 }

@@ -12,6 +12,7 @@ import dev.confab.model.VersionedValue;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,7 +146,7 @@ final class RecordReader implements AutoCloseable {
         }
     }
 
-    private byte[] bytes(long revision, @Nullable RecordLocation body) throws IOException {
+    byte[] bytes(long revision, @Nullable RecordLocation body) throws IOException {
         if (body instanceof RecordLocation.Kept kept) {
             return kept.bytes();
         } else if (body instanceof RecordLocation.Filed filed) {
@@ -161,7 +163,15 @@ final class RecordReader implements AutoCloseable {
         return new IOException("the record of commit " + revision + " is damaged", cause);
     }
 
-    private FileChannel channel(Path file) throws IOException {
+    /** Creates a file for {@link #channel}. On Unix it is unlinked at once, so a kill leaves nothing behind. */
+    Path openTemporary(Path directory) throws IOException {
+        Path file = Files.createTempFile(directory, "backup", ".tmp");
+        var options = Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+        open.put(file, FileChannel.open(file, options));
+        return file;
+    }
+
+    FileChannel channel(Path file) throws IOException {
         FileChannel channel = open.get(file);
         if (channel == null) {
             channel = FileChannel.open(file, StandardOpenOption.READ);

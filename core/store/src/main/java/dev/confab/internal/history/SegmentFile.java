@@ -162,7 +162,7 @@ final class SegmentFile {
         return offsets;
     }
 
-    private static void write(List<RecordLocation.Kept> bodies, OutputStream out) throws IOException {
+    static void write(List<RecordLocation.Kept> bodies, OutputStream out) throws IOException {
         ByteBuffer header = ByteBuffer.allocate(RECORD_HEADER_BYTES);
         for (RecordLocation.Kept body : bodies) {
             header.clear().putInt(body.length()).putInt(checksum(body.bytes(), 0, body.length()));

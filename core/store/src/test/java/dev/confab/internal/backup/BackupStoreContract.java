@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.history.BackupFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -35,7 +36,7 @@ abstract class BackupStoreContract {
     @BeforeEach
     void open(@TempDir Path home) throws IOException {
         location = BackupLocation.parse(newLocation(home));
-        store = BackupDirectory.open(location, new Random(1));
+        store = BackupDirectory.open(location, new Random(1), BackupFile.TEMPORARY);
     }
 
     @AfterEach
@@ -99,7 +100,7 @@ abstract class BackupStoreContract {
         store.create(new BackupNames(cluster).marker());
         List<Claim> claims = new ArrayList<>();
         for (int pod = 1; pod <= 2; pod++) {
-            BackupDirectory directory = new BackupDirectory(location, store, cluster, new Random(pod));
+            BackupDirectory directory = new BackupDirectory(location, store, cluster, new Random(pod), BackupFile.TEMPORARY);
             BackupContext context =
                     new BackupContext(PeerId.of("pod"), directory, Clock.systemUTC(), () -> 0, Runnable::run, () -> {});
             claims.add(new Claim(

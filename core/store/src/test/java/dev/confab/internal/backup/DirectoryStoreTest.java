@@ -3,6 +3,7 @@ package dev.confab.internal.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.internal.history.BackupFile;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.Random;
@@ -23,7 +24,7 @@ final class DirectoryStoreTest extends BackupStoreContract {
                 (proxy, method, arguments) ->
                         method.getName().equals("create") ? true : method.invoke(store, arguments));
 
-        assertThatThrownBy(new BackupDirectory(location, fuse, "shop", new Random(1))::requireWritable)
+        assertThatThrownBy(new BackupDirectory(location, fuse, "shop", new Random(1), BackupFile.TEMPORARY)::requireWritable)
                 .hasMessageContaining(location + " has no exclusive create");
         assertThat(Path.of(location.toString())).isEmptyDirectory();
     }

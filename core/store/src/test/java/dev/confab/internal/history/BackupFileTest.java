@@ -53,7 +53,7 @@ class BackupFileTest {
         assertThat(StateCodec.encode(read.state())).isEqualTo(StateCodec.encode(shop.stateAt(shop.revision())));
         assertThat(read.oldest()).isEqualTo(1); // the founding, which changed no namespace
         assertThat(read.state().revision() - read.oldest()).isEqualTo(4);
-        assertThat(read.labelled()).hasSize(1).allSatisfy(copy -> {
+        assertThat(read.labelled()).map(LabelSnapshot::decode).hasSize(1).allSatisfy(copy -> {
             assertThat(copy.place()).isEqualTo(new LabelSnapshot.Place(ORDERS, 2));
             assertThat(copy.namespace().toMap()).isEqualTo(Map.of("a", "1"));
         });
@@ -138,7 +138,7 @@ class BackupFileTest {
     }
 
     private static void assertUnchained(Backup backup, List<byte[]> records) {
-        assertThatThrownBy(() -> new Backup(backup.state(), backup.base(), backup.baseMillis(), records, List.of()))
+        assertThatThrownBy(() -> new Backup(backup.state(), backup.base(), backup.baseMillis(), records, List.of(), () -> {}))
                 .isInstanceOf(MalformedException.class);
     }
 
