@@ -449,7 +449,7 @@ public final class Node implements AutoCloseable {
         if (options.isReplaceable()) {
             shutdown.await(Shutdown.Stage.WRITES, atMost -> writing.checked.drain());
         }
-        CompletableFuture<Void> lastBackup = agreement.backups.writeLast();
+        CompletableFuture<Void> lastBackup = agreement.backups.writeLast(shutdown.untilNanos(Shutdown.Stage.BACKUP));
         shutdown.await(Shutdown.Stage.BACKUP, atMost -> lastBackup);
         nodeHealth.close();
         writing.stopIntake();

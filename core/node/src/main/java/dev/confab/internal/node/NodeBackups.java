@@ -28,7 +28,6 @@ import dev.confab.internal.voters.VoterLifecycle;
 import dev.confab.internal.write.BackupNotices;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,7 +42,6 @@ import java.util.stream.Stream;
 final class NodeBackups {
 
     private static final Log log = Log.of(NodeBackups.class);
-    private static final Duration LAST_RETRY = Duration.ofSeconds(1);
 
     /** Empty without the option. */
     final Optional<Backups> backups;
@@ -204,7 +202,7 @@ final class NodeBackups {
      * cannot know whether they are closing too, so it writes a backup but leaves the heartbeat open. So does a former leader, because
      * its successor may have no backups, or another location for them.
      */
-    CompletableFuture<Void> writeLast() {
+    CompletableFuture<Void> writeLast(long untilNanos) {
         Ledger own = voting.ledger();
         if (backups.isEmpty() || context.replica().state().revision() == 0) {
             return CompletableFuture.completedFuture(null);
@@ -213,7 +211,7 @@ final class NodeBackups {
             return CompletableFuture.supplyAsync(
                             backups.get()::owesBackup, context.threads().loop())
                     .thenCompose(isOwed -> isOwed
-                            ? writeLast(context.replica().state(), false)
+                            ? writeLast(context.replica().state(), false, untilNanos)
                             : CompletableFuture.completedFuture(null));
         }
         // On the loop, the replica has all commits that the ledger has reported before.
@@ -224,21 +222,13 @@ final class NodeBackups {
                             State state = context.replica().state();
                             boolean isLast =
                                     last.map(State::head).equals(Optional.of(state.head())) && isAlone(own.voters());
-                            return writeLast(state, isLast);
+                            return writeLast(state, isLast, untilNanos);
                         },
                         context.threads().loop());
     }
 
-    /** Retries for a bucket, whose requests fail during an outage; a mount blocks instead. The retries end with the node's loop. */
-    private CompletableFuture<Void> writeLast(State state, boolean isLast) {
-        return backups.orElseThrow().writeLast(state, isLast).thenCompose(isWritten -> {
-            if (isWritten || !(context.options().backups() instanceof BackupLocation.Bucket)) {
-                return CompletableFuture.completedFuture(null);
-            }
-            CompletableFuture<Void> pause = new CompletableFuture<>();
-            context.threads().later(LAST_RETRY, () -> pause.complete(null));
-            return pause.thenCompose(over -> writeLast(state, isLast));
-        });
+    private CompletableFuture<Void> writeLast(State state, boolean isLast, long untilNanos) {
+        return context.threads().apart(() -> backups.orElseThrow().writeLast(state, isLast, untilNanos));
     }
 
     private boolean isAlone(Voters voters) {

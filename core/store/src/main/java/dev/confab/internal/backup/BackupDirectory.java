@@ -14,8 +14,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of one cluster name in the shared directory or bucket. Thread-safe. Each call may block for minutes, as on NFS.
@@ -38,6 +41,9 @@ public final class BackupDirectory implements AutoCloseable {
     private final String heartbeatWriter;
     private final String backupWriter;
     private final Path spool;
+
+    /** By name, since finding out may download the whole backup. */
+    private final Map<String, Boolean> hasHistory = new ConcurrentHashMap<>();
 
     /** Does not block. Throws {@link IllegalStateException} for a bucket without the AWS SDK. */
     public BackupDirectory(BackupLocation location, String cluster, Random random) {
@@ -81,6 +87,7 @@ public final class BackupDirectory implements AutoCloseable {
     /** Also for a bucket that is not initialized. */
     Listing listWithoutMarker() throws IOException {
         List<String> all = store.list(names.start());
+        hasHistory.keySet().retainAll(all);
         List<StoredBackup> backups = new ArrayList<>();
         List<Long> heartbeats = new ArrayList<>();
         for (String file : all) {
@@ -162,10 +169,29 @@ public final class BackupDirectory implements AutoCloseable {
         return BackupFile.summarize(location.file(name), () -> store.read(name));
     }
 
+    boolean hasHistory(StoredBackup backup) {
+        Boolean known = hasHistory.get(backup.name());
+        if (known == null) {
+            known = BackupFile.hasCommits(backup.file(), () -> store.read(backup.name()));
+            hasHistory.put(backup.name(), known);
+        }
+        return known;
+    }
+
+    /** The newest backup with history, of that generation or an earlier one. */
+    Optional<StoredBackup> lastFull(Listing listing, long generation) {
+        return listing.backups().stream()
+                .sorted(StoredBackup.OLDEST_FIRST.reversed())
+                .filter(backup -> backup.generation() <= generation && hasHistory(backup))
+                .findFirst();
+    }
+
     StoredBackup write(long generation, Backup backup, Instant now) throws IOException {
         long revision = backup.state().revision();
         String name = names.backup(generation, revision, now);
-        store.write(name, names.temporary(generation, revision, backupWriter), out -> BackupFile.write(backup, out));
+        String writer = HexFormat.of().toHexDigits(random.nextLong()) + "-backup"; // an earlier write may still run
+        store.write(name, names.temporary(generation, revision, writer), out -> BackupFile.write(backup, out));
+        hasHistory.put(name, !backup.records().isEmpty());
         return new StoredBackup(name, location.file(name), generation, revision, now);
     }
 
@@ -178,7 +204,9 @@ public final class BackupDirectory implements AutoCloseable {
         }
         List<StoredBackup> backups = new ArrayList<>(listing.backups());
         while (backups.size() > BACKUPS_MAX) {
-            store.delete(backups.remove(leastNeeded(backups)).name());
+            // This generation may have begun without the history.
+            StoredBackup spared = lastFull(listing, generation - 1).orElse(null);
+            store.delete(backups.remove(leastNeeded(backups, spared)).name());
         }
         for (long older : listing.heartbeats()) {
             if (older < generation) {
@@ -193,16 +221,17 @@ public final class BackupDirectory implements AutoCloseable {
     }
 
     /** One from the middle of a burst, so that a script that changes grants does not push out all from before it; else the oldest. */
-    private static int leastNeeded(List<StoredBackup> backups) {
+    private static int leastNeeded(List<StoredBackup> backups, @Nullable StoredBackup spared) {
         for (int i = 1; i < backups.size() - 1; i++) {
             StoredBackup before = backups.get(i - 1);
             StoredBackup after = backups.get(i + 1);
             if (before.generation() == after.generation()
+                    && !backups.get(i).equals(spared)
                     && Duration.between(before.written(), after.written()).abs().compareTo(Backups.INTERVAL) < 0) {
                 return i;
             }
         }
-        return 0;
+        return backups.get(0).equals(spared) ? 1 : 0;
     }
 
     /** Creates and replaces a file as a claim does, so that each node finds out what only the leader would. */

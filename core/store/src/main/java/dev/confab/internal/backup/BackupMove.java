@@ -126,9 +126,10 @@ public final class BackupMove {
                     && present.filter(state -> isAhead(state, old.get().state()))
                             .isEmpty()) {
                 BackupWriter writer = new BackupWriter(to);
-                writer.write(old.get().state(), old::get);
+                State state = old.get().state();
+                long generation = writer.write(state, old::get);
                 if (isContinuable) {
-                    writer.beat(old.get().state(), Heartbeat.Phase.CONTINUABLE);
+                    writer.writeHeartbeat(generation, state, Heartbeat.Phase.CONTINUABLE);
                 }
             }
         });

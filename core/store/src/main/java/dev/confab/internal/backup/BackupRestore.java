@@ -140,6 +140,7 @@ final class BackupRestore {
             }
             return true;
         }
+        reader.reportMissingHistory(context, loaded);
         history.adopt(loaded.backup(), first);
         long revision = loaded.backup().state().revision();
         Duration age =

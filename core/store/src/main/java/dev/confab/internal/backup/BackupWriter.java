@@ -1,11 +1,16 @@
 package dev.confab.internal.backup;
 
 import dev.confab.internal.history.Backup;
+import dev.confab.internal.history.History;
 import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.State;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,23 +22,28 @@ final class BackupWriter {
 
     private static final Log log = Log.of(BackupWriter.class);
 
+    /** For how long a heartbeat that was given up is expected to arrive. */
+    private static final Duration LATE_MAX = Duration.ofMinutes(1);
+
     private final BackupContext context;
     private final BackupDirectory directory;
-    private final Object backupLock = new Object();
+    private final Semaphore beating = new Semaphore(1);
 
     private volatile @Nullable Owned newest;
-    private @Nullable Owned lastRead;
-    private boolean isClosed;
+    private volatile @Nullable Owned lastRead;
+    private volatile boolean isClosed;
+    private volatile long settledNanos;
     private volatile Optional<String> unfinishedMove = Optional.empty();
 
     /** Set while this node may take the directory over from another cluster. */
-    private @Nullable HeartbeatWatch takeOver;
+    private volatile @Nullable HeartbeatWatch takeOver;
 
     private record Owned(StoredBackup backup, Lineage lineage) {}
 
     BackupWriter(BackupContext context) {
         this.context = context;
         this.directory = context.directory();
+        this.settledNanos = context.nanos();
     }
 
     /** The newest backup of the state's lineage, as of the last call that read the directory. */
@@ -49,8 +59,7 @@ final class BackupWriter {
     }
 
     /** On a follower: checks that the leader writes to this directory. */
-    synchronized void inspect(State state) throws IOException {
-
+    void inspect(State state) throws IOException {
         Listing listing = directory.list();
         Lineage owner = owner(listing)
                 .orElseThrow(() -> new IllegalStateException("the leader has no heartbeat in " + directory
@@ -62,55 +71,90 @@ final class BackupWriter {
         }
     }
 
-    /** Does nothing once a heartbeat has said that the last voter closed. */
-    synchronized void beat(State state, Heartbeat.Phase phase) throws IOException {
+    /** Writes an open heartbeat; nothing after {@link #stopBeats}. */
+    void beat(State state) throws IOException {
         try {
             if (!isClosed) {
-                directory.writeHeartbeat(generation(state), heartbeat(state, phase));
-                isClosed = phase != Heartbeat.Phase.OPEN;
+                beat(generation(state), state);
             }
         } catch (IOException e) {
-            Optional.ofNullable(takeOver).ifPresent(HeartbeatWatch::restart);
+            synchronized (this) {
+                Optional.ofNullable(takeOver).ifPresent(HeartbeatWatch::restart);
+            }
             throw e;
         }
     }
 
-    /** Writes a backup unless the newest one has reached that state. */
-    void write(State state, Supplier<Backup> source) throws IOException {
-        synchronized (backupLock) {
-            long generation = generation(state);
-            if (newest(state)
-                    .filter(found -> found.revision() >= state.revision())
-                    .isEmpty()) {
-                try (Backup backup = source.get()) {
-                    write(generation, state, backup);
-                }
-            }
+    private void beat(long generation, State state) throws IOException {
+        if (isClosed || !beating.tryAcquire()) {
+            return;
+        }
+        long startNanos = context.nanos();
+        boolean isSettled = false;
+        try {
+            writeHeartbeat(generation, state, Heartbeat.Phase.OPEN);
+            isSettled = context.nanos() - startNanos < Backups.HEARTBEAT_INTERVAL.toNanos(); // else it was retried
+        } finally {
+            settledNanos = isSettled ? settledNanos : context.nanos() + LATE_MAX.toNanos();
+            beating.release();
         }
     }
 
-    void prune(State state) throws IOException {
-        directory.prune(generation(state));
+    /** Ends the open heartbeats. Returns false if one may still arrive after that wait. */
+    boolean stopBeats(long waitNanos) throws InterruptedException {
+        isClosed = true;
+        return beating.tryAcquire(waitNanos, TimeUnit.NANOSECONDS) && context.nanos() - settledNanos >= 0;
     }
 
-    synchronized void allowTakeOver() {
+    /** The newest backup, if it has reached that state. Does not block. */
+    Optional<StoredBackup> current(State state) {
+        return newest(state).filter(found -> found.revision() >= state.revision());
+    }
+
+    /** Writes and closes a backup, unless there is a {@link #current} one. Returns the generation. */
+    long write(State state, Supplier<Backup> source) throws IOException {
+        long generation = generation(state);
+        if (current(state).isEmpty()) {
+            try (Backup backup = source.get()) {
+                write(generation, state, backup, context.clock().instant());
+            }
+        }
+        return generation;
+    }
+
+    /** A backup that lacks the history must not push out those that have it. */
+    void prune(long generation, State state, History history) throws IOException {
+        if (!history.isOn() || newest(state).filter(directory::hasHistory).isPresent()) {
+            directory.prune(generation);
+        }
+    }
+
+    void allowTakeOver() {
         takeOver = new HeartbeatWatch(context);
     }
 
-    private void write(long generation, State state, Backup backup) throws IOException {
+    void write(long generation, State state, Backup backup, Instant time) throws IOException {
         Lineage lineage = Lineage.of(state);
         if (!Lineage.of(backup.state()).equals(lineage) || backup.state().revision() < state.revision()) {
             throw new IllegalStateException("the history is at "
                     + backup.state().head() + " but " + state.head() + " is to be backed up; retrying");
         }
-        StoredBackup written =
-                directory.write(generation, backup, context.clock().instant());
+        StoredBackup written = directory.write(generation, backup, time);
         newest = new Owned(written, lineage);
         log.debug("[{}] wrote backup {}", context.node(), written.file());
     }
 
     /** Returns this cluster's generation. It begins one in an empty directory, and after a recovery, which may reuse revisions. */
-    private synchronized long generation(State state) throws IOException {
+    long generation(State state) throws IOException {
+        Listing listing = directory.list();
+        boolean isOwn = owner(listing).equals(Optional.of(Lineage.of(state)));
+        long generation = isOwn ? listing.generation() : takeGeneration(state);
+        takeOver = null;
+        unfinishedMove = directory.moveMarker(listing).map(move -> move.finishCommand(directory));
+        return generation;
+    }
+
+    private synchronized long takeGeneration(State state) throws IOException {
         Lineage own = Lineage.of(state);
         Listing listing = directory.list();
         Lineage owner = owner(listing).orElse(null);
@@ -123,8 +167,6 @@ final class BackupWriter {
             begin(generation, state);
             log.info("[{}] begins the backups of {} in {}", context.node(), own, directory);
         }
-        takeOver = null;
-        unfinishedMove = directory.moveMarker(listing).map(move -> move.finishCommand(directory));
         return generation;
     }
 
@@ -140,7 +182,7 @@ final class BackupWriter {
             throw new IllegalStateException("another node has just claimed " + directory + "; retrying");
         }
         try {
-            directory.writeHeartbeat(generation, heartbeat(state, Heartbeat.Phase.OPEN));
+            writeHeartbeat(generation, state, Heartbeat.Phase.OPEN);
         } catch (IOException | Error e) {
             directory.deleteHeartbeat(generation);
             throw e;
@@ -194,7 +236,8 @@ final class BackupWriter {
                 + " `confab backup` and stop it, or stop the other one and move " + directory.filePattern() + " away");
     }
 
-    private Heartbeat heartbeat(State state, Heartbeat.Phase phase) {
-        return new Heartbeat(Lineage.of(state), context.node().name(), state.revision(), phase);
+    void writeHeartbeat(long generation, State state, Heartbeat.Phase phase) throws IOException {
+        directory.writeHeartbeat(
+                generation, new Heartbeat(Lineage.of(state), context.node().name(), state.revision(), phase));
     }
 }

@@ -8,7 +8,6 @@ import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
 import dev.confab.internal.text.Log;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -153,7 +152,7 @@ public final class Backups implements Steppable {
 
     private void lead(State state) {
         hasLed = true;
-        heartbeatJob.runIfDue(HEARTBEAT_INTERVAL, RETRY, () -> writer.beat(state, Heartbeat.Phase.OPEN));
+        heartbeatJob.runIfDue(HEARTBEAT_INTERVAL, RETRY, () -> writer.beat(state));
         boolean isNeeded =
                 backedUp(state) < state.revision() || backupJob.failure().isPresent();
         // The age carries the interval over to a new leader. If it is negative, the clocks differ and it says nothing.
@@ -165,8 +164,8 @@ public final class Backups implements Steppable {
         }
         if (isUrgent(state) || (isNeeded && !isTooEarly && mayWrite())) {
             backupJob.runIfDue(INTERVAL, RETRY, () -> {
-                write(state, BACKFILL_MAX);
-                writer.prune(state);
+                awaitHistory(BACKFILL_MAX);
+                writer.prune(writer.write(state, this::backup), state, history);
             });
         }
     }
@@ -180,20 +179,16 @@ public final class Backups implements Steppable {
         return mayWrite() && backedUp(state) < securityChanges.revision();
     }
 
-    /** Waits for the history outside the writer's lock, which the last backup needs at once. */
-    private void write(State state, Duration backfillMax) throws IOException {
+    private void awaitHistory(Duration atMost) {
         if (history.isOn()) {
-            history.awaitEarlier(backfillMax);
-            writer.write(state, this::backupWithHistory);
-        } else {
-            writer.write(state, () -> Backup.of(replica.state()));
+            history.awaitEarlier(atMost);
         }
     }
 
     /** A damaged file of the history must not cost the values. */
-    private Backup backupWithHistory() {
+    private Backup backup() {
         try {
-            return history.backup();
+            return history.isOn() ? history.backup() : Backup.of(replica.state());
         } catch (UncheckedIOException e) {
             DiskFailure.throwIfShortage(e);
             log.warn("[{}] writes a backup without history and labelled revisions: {}", context.node(), e.getMessage());
@@ -279,38 +274,24 @@ public final class Backups implements Steppable {
     }
 
     /**
-     * Writes a backup of that state or a later one, unless there is one. Thread-safe.
+     * Writes a backup of that state or a later one, unless there is one, and logs a failure. Thread-safe; blocks.
      *
      * @param isLast whether no voter can acknowledge a later write; then the heartbeat says so, and a founding need not wait
-     * @return a future of whether that was done; a failure is logged
+     * @param untilNanos the deadline; it blocks longer only for the values or the heartbeat
      */
-    public CompletableFuture<Boolean> writeLast(State state, boolean isLast) {
+    public void writeLast(State state, boolean isLast, long untilNanos) {
         isClosing = true;
+        Continuation own = continuation;
         DirectoryJob.Work work = () -> {
-            write(state, LAST_BACKFILL_MAX);
-            if (isLast) {
-                Continuation own = continuation;
-                boolean isContinuable = own != null && own.prepareEnd(state);
-                writer.beat(state, isContinuable ? Heartbeat.Phase.CONTINUABLE : Heartbeat.Phase.CLOSED);
-                log.info(
-                        "[{}] is the last voter; revision={} is backed up in {}",
-                        context.node(),
-                        state.revision(),
-                        context.directory());
-            }
-            DirectoryJob.attempt(context, () -> writer.prune(state))
-                    .ifPresent(why -> log.warn("[{}] could not delete old backups: {}", context.node(), why));
+            awaitHistory(LAST_BACKFILL_MAX);
+            new LastBackup(context, writer, history, this::backup, state, untilNanos)
+                    .write(isLast, () -> own != null && own.prepareEnd(state));
         };
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    Optional<String> failure = DirectoryJob.attempt(context, work);
-                    failure.ifPresent(why -> log.warn(
-                            "[{}] could not write its last backup: {}; keep its data directory, which may have the newest copy",
-                            context.node(),
-                            why));
-                    return failure.isEmpty();
-                },
-                context.threads());
+        DirectoryJob.attempt(context, work)
+                .ifPresent(why -> log.warn(
+                        "[{}] could not write its last backup: {}; keep its data directory, which may have the newest copy",
+                        context.node(),
+                        why));
     }
 
     /** What an operator has to act on. Thread-safe. */
@@ -358,6 +339,7 @@ public final class Backups implements Steppable {
 
     /** Frees the store's connections, in the background. Thread-safe. */
     public void close() {
+        restore.dropBackup();
         context.threads().execute(context.directory()::close);
     }
 

@@ -60,7 +60,9 @@ final class Claim {
                 case LOST -> Step.LOST;
             };
         } finally {
-            if (isLost() && (step == Step.VERIFY || step == Step.BEGIN)) {
+            // A failed upload may still arrive, and must not replace the heartbeat of another claim.
+            boolean mayArrive = directory.location() instanceof BackupLocation.Bucket;
+            if (isLost() && (step == Step.VERIFY || (step == Step.BEGIN && !mayArrive))) {
                 directory.deleteHeartbeat(generation); // so that nobody waits for it
             }
         }

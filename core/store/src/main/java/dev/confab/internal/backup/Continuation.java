@@ -225,6 +225,7 @@ public final class Continuation implements Steppable {
                     begun.next());
             var unused =
                     replica.reached(revision + 1).thenRun(() -> begun.done().complete(null));
+            reader.reportMissingHistory(context, begun.loaded());
         }
     }
 

@@ -120,6 +120,19 @@ public final class BackupFile {
         return scan(file, source, part -> {}, found -> found);
     }
 
+    /** Whether it has a history. Reads only the counts; false if these are missing or damaged. */
+    public static boolean hasCommits(String file, Source source) {
+        try (DataInputStream data = new DataInputStream(source.open())) {
+            requireHeader(file, data);
+            data.skipNBytes(data.readInt() + 2L * Long.BYTES);
+            return data.readInt() > 0;
+        } catch (NoSuchFileException | EOFException | MalformedException | IllegalStateException e) {
+            return false;
+        } catch (IOException e) {
+            throw new UncheckedIOException("backup " + file + " cannot be read", e);
+        }
+    }
+
     private static <T> T scan(String file, Source source, Sink parts, Function<Summary, T> whenVerified) {
         MessageDigest digest = Sha256.digest();
         try (InputStream in = new BufferedInputStream(source.open())) {

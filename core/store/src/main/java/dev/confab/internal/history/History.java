@@ -515,6 +515,13 @@ public final class History implements ReplicaObserver, AutoCloseable {
         return reads.backup();
     }
 
+    /** About how many bytes the commits and labelled revisions add to a backup. */
+    public long backupBytes() {
+        return historyStore.look(state -> state.labelSnapshots().copies().all().stream()
+                .mapToLong(StoredLabelSnapshots.Copy::bytes)
+                .reduce(state.index().weight(), Long::sum));
+    }
+
     /**
      * Takes over the history and the labelled revisions in the backup from which the cluster was founded or is continued, and closes it. Does not block.
      *

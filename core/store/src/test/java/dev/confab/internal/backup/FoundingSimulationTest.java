@@ -259,7 +259,7 @@ final class FoundingSimulationTest {
 
         /** Restarts with its directory. Unless {@code isMarked}, it crashed just before it marked the heartbeat. */
         void close(boolean isMarked) {
-            backups.writeLast(replica.state(), isMarked).join();
+            backups.writeLast(replica.state(), isMarked, TimeUnit.SECONDS.toNanos(seconds + 60));
             if (!isMarked) {
                 continuation.prepareEnd(replica.state());
             }

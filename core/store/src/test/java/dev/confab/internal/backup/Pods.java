@@ -183,7 +183,8 @@ final class Pods {
         }
 
         void close(boolean isLast) {
-            backups.writeLast(state(), isLast);
+            work.add(() -> backups.writeLast(
+                    state(), isLast, context.nanos() + Duration.ofMinutes(1).toNanos()));
             step();
             kill();
         }

@@ -1,0 +1,158 @@
+package dev.confab.internal.backup;
+
+import dev.confab.internal.history.Backup;
+import dev.confab.internal.history.History;
+import dev.confab.internal.state.State;
+import dev.confab.internal.text.Log;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * What a closing node writes: the values, the history while there is time, and the closed heartbeat. The heartbeat comes last because a
+ * successor begins as soon as it sees it. Each step has its own thread, so none waits for a request that hangs.
+ */
+record LastBackup(
+        BackupContext context,
+        BackupWriter writer,
+        History history,
+        Supplier<Backup> source,
+        State state,
+        long untilNanos) {
+
+    /** A larger history is written after the values. */
+    static final long SMALL_HISTORY_BYTES = 256 << 10;
+
+    private static final Log log = Log.of(LastBackup.class);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final int ATTEMPTS_AT_ONCE_MAX = 16;
+
+    /** Blocks. Throws an {@link IllegalStateException} if the values or the heartbeat cannot be written. */
+    void write(boolean isLast, BooleanSupplier prepareContinuation) {
+        try {
+            AtomicLong found = new AtomicLong();
+            hedge(RETRY_NANOS, () -> found.compareAndSet(0, writer.generation(state)));
+            CountDownLatch first = save(found.get());
+            long generation = isLast ? generationToClose(found.get()) : found.get();
+            CountDownLatch rest = generation == found.get() ? first : save(generation);
+            if (isLast) {
+                var phase = prepareContinuation.getAsBoolean() ? Heartbeat.Phase.CONTINUABLE : Heartbeat.Phase.CLOSED;
+                hedge(RETRY_NANOS, () -> writer.writeHeartbeat(generation, state, phase));
+                String done = "[{}] is the last voter; revision={} is backed up in {}";
+                log.info(done, context.node(), state.revision(), context.directory());
+            }
+            if (await(rest, leftNanos())) {
+                await(optional("delete old backups", () -> writer.prune(generation, state, history)), leftNanos() / 3);
+            } else {
+                log.warn("[{}] backed up the values, but not the history in time; raise closeWithin", context.node());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("it was interrupted", e);
+        }
+    }
+
+    /** Writes the values, and waits for the history for two thirds of the time left. The latch opens when that write has ended. */
+    private CountDownLatch save(long generation) throws InterruptedException {
+        boolean isLarge = history.isOn() && history.backupBytes() > SMALL_HISTORY_BYTES;
+        Optional<StoredBackup> present = writer.current(state).filter(found -> found.generation() == generation);
+        // Dated before their commit, the values alone never outrank or replace a full backup by any node.
+        Instant time = isLarge ? state.time().minusSeconds(2) : context.clock().instant();
+        if (present.isEmpty()) {
+            try (Backup backup = isLarge ? Backup.of(state) : source.get()) {
+                hedge(Long.MAX_VALUE, () -> writer.write(generation, state, backup, time));
+            }
+        }
+        CountDownLatch rest = optional("back up the history", () -> {
+            if (isLarge && present.filter(context.directory()::hasHistory).isEmpty()) {
+                saveHistory(generation, present.map(StoredBackup::written).orElse(time));
+            }
+        });
+        await(rest, leftNanos() / 3 * 2);
+        return rest;
+    }
+
+    private void saveHistory(long generation, Instant ofValues) throws IOException {
+        try (Backup full = source.get()) {
+            if (!full.labelled().isEmpty()) {
+                writer.write(generation, state, Backup.of(full.state(), full.labelled()), ofValues.plusSeconds(1));
+            }
+            if (!full.records().isEmpty()) {
+                Instant now = context.clock().instant();
+                Instant earliest = ofValues.plusSeconds(2);
+                writer.write(generation, state, full, now.isAfter(earliest) ? now : earliest);
+            }
+        }
+    }
+
+    /** If an open heartbeat may still arrive and replace the closed one, the close moves to the next generation. */
+    private long generationToClose(long own) throws InterruptedException {
+        AtomicLong generation = new AtomicLong(own);
+        if (!writer.stopBeats(Math.min(RETRY_NANOS, leftNanos() / 3))) {
+            hedge(RETRY_NANOS, () -> generation.compareAndSet(own, context.directory().createHeartbeat(own + 1) ? own + 1 : own));
+        }
+        return generation.get();
+    }
+
+    /**
+     * Returns once an attempt has succeeded. For a bucket, another begins after a failure, or beside a silent one after a third of the
+     * time left: sooner, it would take the bandwidth of an upload that is merely slow. A mount retries by itself.
+     */
+    private void hedge(long patienceMaxNanos, DirectoryJob.Work work) throws InterruptedException {
+        boolean isBucket = context.directory().location() instanceof BackupLocation.Bucket;
+        BlockingQueue<Optional<String>> failures = new LinkedBlockingQueue<>();
+        start(work, failures::add);
+        for (int running = 1; ; ) {
+            long patienceNanos = Math.max(RETRY_NANOS / 4, Math.min(patienceMaxNanos, leftNanos() / 3));
+            Optional<String> failure = failures.poll(patienceNanos, TimeUnit.NANOSECONDS);
+            boolean mayRetry = isBucket && leftNanos() > 0;
+            if (failure != null) {
+                if (failure.isEmpty()) {
+                    return;
+                } else if (--running == 0 && !mayRetry) {
+                    throw new IllegalStateException(failure.get());
+                }
+                log.warn("[{}] could not write its last backup yet: {}", context.node(), failure.get());
+                TimeUnit.NANOSECONDS.sleep(Math.min(RETRY_NANOS, patienceNanos));
+            }
+            if (mayRetry && running < ATTEMPTS_AT_ONCE_MAX) {
+                start(work, failures::add);
+                running++;
+            }
+        }
+    }
+
+    private CountDownLatch optional(String what, DirectoryJob.Work work) {
+        CountDownLatch ended = new CountDownLatch(1);
+        start(work, failure -> {
+            failure.ifPresent(why -> log.warn("[{}] could not {}: {}", context.node(), what, why));
+            ended.countDown();
+        });
+        return ended;
+    }
+
+    private void start(DirectoryJob.Work work, Consumer<Optional<String>> onEnd) {
+        Runnable task = () -> onEnd.accept(DirectoryJob.attempt(context, work));
+        try {
+            new Thread(task, Thread.currentThread().getName()).start(); // a daemon, like this one
+        } catch (OutOfMemoryError noThread) {
+            task.run();
+        }
+    }
+
+    private static boolean await(CountDownLatch ended, long nanos) throws InterruptedException {
+        return ended.await(Math.max(nanos, RETRY_NANOS / 10), TimeUnit.NANOSECONDS);
+    }
+
+    private long leftNanos() {
+        return untilNanos - context.nanos();
+    }
+}
