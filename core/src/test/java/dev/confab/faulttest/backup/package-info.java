@@ -1,0 +1,2 @@
+/** Backups of whole nodes with a long history, a small heap and a faulty network. Read {@code LastBackupTest} first. */
+package dev.confab.faulttest.backup;
