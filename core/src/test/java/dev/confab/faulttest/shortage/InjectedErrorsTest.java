@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class InjectedErrorsTest {
 
     private static final int ROUNDS = Integer.getInteger("inject.rounds", 3);
-    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("inject.seconds", 30));
+    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("inject.seconds", 120));
     private static final Pattern THREADS = Pattern.compile(System.getProperty("inject.threads", ""));
     private static final InjectingLoader LOADER =
             new InjectingLoader(Pattern.compile(System.getProperty("inject.classes", "^dev\\.confab|^org\\.slf4j")));

@@ -7,6 +7,7 @@ import dev.confab.runtime.ConnectionEvent;
 import dev.confab.runtime.ConnectionListener;
 import dev.confab.watch.Subscription;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -20,6 +21,7 @@ public final class ConnectionMonitor {
     private final ConnectionStates states = new ConnectionStates();
     private final ListenerRegistry<ConnectionEvent> listenerRegistry;
     private final LongSupplier nanoTime;
+    private Optional<ConnectionEvent> untold = Optional.empty(); // stays if an Error cuts the telling short
     private long heardNanos;
 
     public ConnectionMonitor(String node, Executor listeners, LongSupplier nanoTime) {
@@ -43,7 +45,9 @@ public final class ConnectionMonitor {
     synchronized void onTick(Function<Boolean, ConnectionStates.Facts> facts) {
         long now = nanoTime.getAsLong();
         boolean hearsOthers = now - heardNanos < SILENCE.toNanos();
-        states.step(facts.apply(hearsOthers), now).ifPresent(listenerRegistry::tell);
+        untold = untold.isPresent() ? untold : states.step(facts.apply(hearsOthers), now);
+        untold.ifPresent(listenerRegistry::tell);
+        untold = Optional.empty();
     }
 
     /** How long from now the state cannot change if no other fact does than how long ago another node was heard. */

@@ -5,7 +5,6 @@ import dev.confab.runtime.Connection;
 import dev.confab.runtime.ConnectionEvent;
 import java.time.Duration;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how a node stands to its cluster. Pure: stepped by facts and a clock. Not thread-safe, except {@link #now}.
@@ -89,8 +88,8 @@ final class ConnectionStates {
     }
 
     private Optional<ConnectionEvent> become(Connection next) {
-        @Nullable ConnectionEvent event = next == now ? null : new ConnectionEvent(now, next);
+        Optional<ConnectionEvent> event = next == now ? Optional.empty() : Optional.of(new ConnectionEvent(now, next));
         now = next;
-        return Optional.ofNullable(event);
+        return event;
     }
 }

@@ -17,6 +17,7 @@ public final class LeaderReachability {
     /** How long a suspicion must last before the leader is asked, and the pause between two probes. Longer than an election. */
     static final Duration PROBE_INTERVAL = Duration.ofSeconds(5);
 
+    private static final Duration PROBE_LOST_AFTER = Duration.ofSeconds(15);
     private static final Log log = Log.of(LeaderReachability.class);
     private static final String PROBLEM =
             "this node cannot reach the leader, although other nodes do: its writes fail, and changes reach it late;"
@@ -57,7 +58,7 @@ public final class LeaderReachability {
     /** The probes of the membership wake the loop often enough for this. */
     void onTick() {
         long now = nanoTime.getAsLong();
-        if (now - checkedNanos < PROBE_INTERVAL.toNanos() || (probe != null && !probe.isDone())) {
+        if (now - checkedNanos < (probe == null || probe.isDone() ? PROBE_INTERVAL : PROBE_LOST_AFTER).toNanos()) {
             return;
         }
         boolean suspectsPartition =

@@ -248,13 +248,14 @@ public final class DataDirectory implements AutoCloseable {
      * @param then runs on the node loop when the change is durable
      */
     public void change(UnaryOperator<Identity> change, NodeThreads threads, Runnable then) {
+        Runnable save = () -> saveThen(threads, then); // first: nothing may fail after the change
         identity.updateAndGet(change);
-        later(threads, then, Duration.ZERO);
+        later(threads, save, Duration.ZERO);
     }
 
-    private void later(NodeThreads threads, Runnable then, Duration delay) {
+    private void later(NodeThreads threads, Runnable save, Duration delay) {
         try {
-            threads.disk().run(() -> saveThen(threads, then), delay);
+            threads.retryingDisk().run(save, delay);
         } catch (RejectedExecutionException e) {
             log.debug(
                     "[{}] is closed before its identity was written", identity().node(), e);
@@ -265,8 +266,8 @@ public final class DataDirectory implements AutoCloseable {
         try {
             save();
             threads.loop().execute(then);
-        } catch (UncheckedIOException | OutOfMemoryError e) {
-            later(threads, then, RETRY_DELAY);
+        } catch (UncheckedIOException e) {
+            later(threads, () -> saveThen(threads, then), RETRY_DELAY);
         }
     }
 
@@ -289,7 +290,7 @@ public final class DataDirectory implements AutoCloseable {
      * @param then runs on the node loop when that is durable
      */
     public void abandonFounding(long nonce, NodeThreads threads, Runnable then) {
-        threads.disk().run(() -> change(known -> known.unbound(nonce), threads, then), Duration.ZERO);
+        threads.retryingDisk().run(() -> change(known -> known.unbound(nonce), threads, then), Duration.ZERO);
     }
 
     /**
@@ -299,7 +300,7 @@ public final class DataDirectory implements AutoCloseable {
      * @param then runs on the node loop when that is durable
      */
     public void storeFounding(FoundingRecord record, NodeThreads threads, Runnable then) {
-        threads.disk().run(() -> clearThenStore(record, threads, then), Duration.ZERO);
+        threads.retryingDisk().run(() -> clearThenStore(record, threads, then), Duration.ZERO);
     }
 
     private void clearThenStore(FoundingRecord record, NodeThreads threads, Runnable then) {
@@ -311,7 +312,7 @@ public final class DataDirectory implements AutoCloseable {
             change(known -> known.withFounding(record), threads, then);
         } catch (IOException e) {
             failure = NotWritable.of(path, e).getMessage();
-            threads.disk().run(() -> clearThenStore(record, threads, then), RETRY_DELAY);
+            threads.retryingDisk().run(() -> clearThenStore(record, threads, then), RETRY_DELAY);
         }
     }
 

@@ -62,7 +62,7 @@ public final class LocalState {
             Runnable onKnown) {
         this.options = options;
         this.directory = directory;
-        this.disk = threads.disk().retrying(threads.supervisor());
+        this.disk = threads.retryingDisk();
         this.diskCopy = directory == null
                 ? null
                 : DiskCopy.in(options.node(), directory.path(), disk, DiskCopy.INTERVAL, System::nanoTime);

@@ -43,6 +43,7 @@ public final class NodeThreads {
     private final SerialExecutor loop;
     private final SteppedLoop steppedLoop;
     private final SupervisedPool disk;
+    private final DelayedExecutor retryingDisk;
     private final SupervisedPool checks;
     private final SupervisedPool unsealing;
     private final SupervisedPool backups;
@@ -62,6 +63,7 @@ public final class NodeThreads {
         this.steppedLoop = new SteppedLoop(loop, supervisor);
         this.watchdog = new Watchdog(supervisor, loopVitals, pool("watchdog", 1).whileUsed());
         this.disk = pool("disk", 1);
+        this.retryingDisk = disk().retrying(supervisor);
         this.checks = pool("checks", 1).whileUsed();
         this.unsealing = pool("unseal", 1).whileUsed();
         this.backups = pool("backups", 2).whileUsed();
@@ -165,6 +167,11 @@ public final class NodeThreads {
                 task.run();
             }
         };
+    }
+
+    /** See {@link DelayedExecutor#retrying}. */
+    DelayedExecutor retryingDisk() {
+        return retryingDisk;
     }
 
     public DelayedExecutor disk() {

@@ -30,6 +30,7 @@ final class FoundingExecutor {
     private final PeerId name;
     private final LocalLedger own;
     private final Consumer<FoundingRecord> startVoting;
+    private @Nullable FormationOutcome unfinished; // while a step of it runs, or after that was cut short
     private @Nullable String unloggedReason;
     private long nextLogNanos = System.nanoTime();
     private volatile @Nullable FoundingRecord missedBy;
@@ -39,21 +40,31 @@ final class FoundingExecutor {
         this.name = context.options().node();
         this.own = own;
         this.startVoting = startVoting;
+        context.threads().supervisor().addRepair(this::repair);
+    }
+
+    private void repair() {
+        if (unfinished != null && (own.get() == null || unfinished instanceof FormationOutcome.Abandon)) {
+            onOutcome(unfinished);
+        }
+        unfinished = null;
     }
 
     void onOutcome(FormationOutcome outcome) {
+        unfinished = outcome;
         unloggedReason = null;
         if (outcome instanceof FormationOutcome.Undecided undecided) {
             waitFor(undecided.reason());
             unloggedReason = undecided.reason();
             onTick();
         } else if (outcome instanceof FormationOutcome.Form form) {
-            store(form.record(), () -> found(form.record()));
+            store(form, form.record(), () -> found(form.record()));
         } else if (outcome instanceof FormationOutcome.Join join) {
-            store(join.record(), () -> follow(join.record()));
+            store(join, join.record(), () -> follow(join.record()));
         } else if (outcome instanceof FormationOutcome.Abandon abandon) {
             abandon(abandon.reason());
         }
+        unfinished = null;
     }
 
     void onTick() {
@@ -77,11 +88,13 @@ final class FoundingExecutor {
     }
 
     /** Others hear of it when it is on disk, and not before. */
-    private void store(FoundingRecord record, Runnable then) {
+    private void store(FormationOutcome outcome, FoundingRecord record, Runnable then) {
         Runnable settle = () -> {
+            unfinished = outcome;
             waitFor(WaitReason.ofFollower(record, !context.options().seeds().isEmpty()));
             context.gossip().settle(record);
             then.run();
+            unfinished = null;
         };
         DataDirectory directory = context.directory();
         if (directory == null || directory.identity().record().isPresent()) {

@@ -57,6 +57,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,15 +76,20 @@ final class VoterLifecycleTest {
 
     private final NodeThreads threads = new NodeThreads(SELF);
     private final InMemoryNetwork network = new InMemoryNetwork();
+    private final AtomicBoolean isShort = new AtomicBoolean();
     private Transport transport;
     private Transport fellow;
     private DataDirectory directory;
     private VoterLifecycle voterLifecycle;
 
-    private static final class Deaf implements GossipListener {
+    private final class Deaf implements GossipListener {
 
         @Override
-        public void onFormation(FormationOutcome outcome) {}
+        public void onFormation(FormationOutcome outcome) {
+            if (isShort.getAndSet(false)) {
+                throw new OutOfMemoryError("Java heap space");
+            }
+        }
 
         @Override
         public boolean isVoter() {
@@ -331,6 +337,17 @@ final class VoterLifecycleTest {
         assertThat(directory.identity().hasLedger()).isTrue();
         assertThat(voterLifecycle.ledger()).isNotNull();
         assertThat(refusal()).doesNotContain("is not one of the voters");
+    }
+
+    @Test
+    void shouldVoteAfterAnErrorCutItsFoundingShort() {
+        threads.step(List.of());
+        isShort.set(true);
+
+        form();
+
+        await().until(() -> voterLifecycle.isVoting());
+        assertThat(isShort).isFalse();
     }
 
     private void join(FoundingRecord record) {

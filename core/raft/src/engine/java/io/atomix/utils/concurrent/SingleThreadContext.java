@@ -57,14 +57,17 @@ public class SingleThreadContext extends AbstractThreadContext {
 
     @Override
     public Scheduled schedule(Duration delay, Runnable task) {
-        SerialExecutor.Timer timer = executor.schedule(delay.toNanos(), task);
-        return timer::cancel;
+        return schedule(delay, Duration.ZERO, task); // without an interval it runs once
     }
 
     @Override
     public Scheduled schedule(Duration delay, Duration interval, Runnable task) {
-        SerialExecutor.Timer timer = executor.repeat(delay.toNanos(), interval.toNanos(), task);
-        return timer::cancel;
+        try {
+            return executor.repeat(delay.toNanos(), interval.toNanos(), task)::cancel;
+        } catch (Error e) { // as in execute; the engine schedules the steps of a compaction within futures
+            RaftThreads.report(executor.thread(), e);
+            throw e;
+        }
     }
 
     @Override

@@ -33,6 +33,9 @@ public final class ReopeningLedger implements Ledger {
     /** How long it waits before it tries the disk again. */
     static final Duration PAUSE = Duration.ofSeconds(1);
 
+    /** While errors keep coming sooner than this after a try, every third one adds {@link #PAUSE}, up to this. */
+    private static final int BACK_OFF_SECONDS_MAX = 5;
+
     private static final Log log = Log.of(ReopeningLedger.class);
 
     private final PeerId self;
@@ -48,6 +51,8 @@ public final class ReopeningLedger implements Ledger {
     private volatile @Nullable String failure;
     private @Nullable Throwable failedBy; // the first failure since the last try began
     private boolean isOpening = true; // a try is scheduled or running
+    private long triedNanos = System.nanoTime();
+    private int errorsInARow;
     private Voters lastVoters = Voters.NONE;
     private boolean isClosed;
     private volatile boolean isStopped; // also for a ledger that is opened later
@@ -78,7 +83,12 @@ public final class ReopeningLedger implements Ledger {
         this.isLoopStalled = isLoopStalled;
         this.vitals = supervisor.watch("the ledger");
         supervisor.addRepair(repair);
-        later.accept(this::tryAgain, Duration.ZERO);
+        try {
+            later.accept(this::tryAgain, Duration.ZERO);
+        } catch (Error e) { // the task may be queued, and the caller will open another ledger on the same files
+            close();
+            throw e;
+        }
     }
 
     /** What is wrong with the disk, or which code is missing. A shortage is reported to the supervisor instead. */
@@ -204,6 +214,7 @@ public final class ReopeningLedger implements Ledger {
         } finally {
             synchronized (this) {
                 isOpening = false;
+                triedNanos = System.nanoTime();
             }
         }
         reopenIfFailed();
@@ -289,7 +300,10 @@ public final class ReopeningLedger implements Ledger {
 
     private synchronized void reopenIfFailed() {
         if (failedBy != null && !isOpening && !isClosed) {
-            later.accept(this::tryAgain, failedBy instanceof VotersChangedException ? Duration.ZERO : PAUSE);
+            boolean isSoon = Duration.ofNanos(System.nanoTime() - triedNanos).toSeconds() < BACK_OFF_SECONDS_MAX;
+            errorsInARow = isSoon && vitals.isBroken() ? errorsInARow + 1 : 0;
+            Duration pause = PAUSE.multipliedBy(Math.min(1 + errorsInARow / 3, BACK_OFF_SECONDS_MAX));
+            later.accept(this::tryAgain, failedBy instanceof VotersChangedException ? Duration.ZERO : pause);
             isOpening = true;
         }
     }

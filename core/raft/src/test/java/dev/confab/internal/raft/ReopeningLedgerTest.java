@@ -170,6 +170,22 @@ class ReopeningLedgerTest {
     }
 
     @Test
+    void shouldBackOffWhileEachOpeningFails() {
+        List<Long> seconds = new ArrayList<>();
+        onOpen = new OutOfMemoryError("Java heap space");
+        OpenedLedgers.start(SELF, this::open, (task, delay) -> {
+            seconds.add(delay.toSeconds());
+            later.add(task);
+        });
+
+        for (int i = 0; i < 30; i++) {
+            later.remove().run();
+        }
+
+        assertThat(seconds).startsWith(1L).contains(5L).doesNotContain(6L);
+    }
+
+    @Test
     void shouldNotReopenWhileAnOldThreadRuns() {
         start();
         RaftThreads threads = opened.get(0).threads;

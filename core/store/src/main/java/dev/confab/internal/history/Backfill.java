@@ -151,27 +151,28 @@ final class Backfill {
         long bytes = missing == wanted.upTo() ? answerBytesMax : Math.min(answerBytesMax, missing * COMMIT_BYTES);
         byte[] question = new BackfillBatch.Question(wanted.upTo(), bytes).encode();
         var answer = CompletableFuture.completedFuture(question).thenCompose(asked -> peers.ask(peer, asked));
-        answer.whenComplete((told, failure) -> later(() -> heard(peer, wanted, told, failure), Duration.ZERO));
+        Runnable next = () -> run(() -> heard(peer, wanted, answer)); // made now: the future would swallow an Error
+        var unused = answer.whenComplete((told, failure) -> submit(next, Duration.ZERO));
     }
 
-    private void heard(PeerId peer, HistoryState.Wanted wanted, byte @Nullable [] answer, @Nullable Throwable failure) {
+    private void heard(PeerId peer, HistoryState.Wanted wanted, CompletableFuture<byte[]> answer) {
         if (!historyStore.look(HistoryState::wanted).equals(Optional.of(wanted))) {
             vainRounds = 0; // another snapshot came meanwhile, or this step is being repeated
             goOn();
             return;
         }
-        if (answer == null) {
+        if (answer.isCompletedExceptionally()) {
             log.debug(
                     "[{}] {} did not answer a request for the history before revision={}",
                     node,
                     peer,
                     wanted.upTo(),
-                    failure);
+                    answer.handle((told, failure) -> failure).join());
             passOver(wanted);
             return;
         }
         try {
-            if (take(wanted, BackfillBatch.decode(answer))) {
+            if (take(wanted, BackfillBatch.decode(answer.join()))) {
                 vainRounds = 0;
                 goOn();
                 return;
@@ -277,8 +278,12 @@ final class Backfill {
     }
 
     private void later(Runnable step, Duration delay) {
+        submit(() -> run(step), delay);
+    }
+
+    private void submit(Runnable task, Duration delay) {
         try {
-            disk.run(() -> run(step), delay);
+            disk.run(task, delay);
         } catch (RejectedExecutionException e) {
             stop();
             log.debug("[{}] the disk's thread has ended, and with it the questions to peers", node, e);

@@ -215,7 +215,7 @@ final class HistoryState {
     void take(ReplicaStep step) {
         State before = step.before();
         Commit commit = step.commit();
-        if (before != null && commit != null) {
+        if (before != null && commit != null && before.revision() <= latest.revision()) { // else a step is missing
             byte[] record = CommitRecord.of(before, commit).encode();
             takenBytes += record.length;
             index.add(commit, new RecordLocation.Kept(record));

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
@@ -52,7 +51,8 @@ final class LabelBackfill {
         if (present != generation) {
             Fetch fetch = new Fetch(present);
             firstRound = fetch.answered;
-            var unused = commits.thenRun(() -> fetch.after(Duration.ZERO).execute(fetch::beginRound));
+            Runnable first = fetch::beginRound; // made now: the future would swallow an Error
+            var unused = commits.thenRun(() -> fetch.later(first, Duration.ZERO));
             generation = present;
         }
         return commits.isDone() ? firstRound : CompletableFuture.allOf(commits, firstRound);
@@ -102,7 +102,7 @@ final class LabelBackfill {
             }
             answered.complete(null);
             if (!places.isEmpty() && ++rounds < Backfill.ROUNDS_MAX) {
-                after(Backfill.pause(rounds)).execute(this::beginRound);
+                later(this::beginRound, Backfill.pause(rounds));
             } else if (!places.isEmpty()) {
                 log.info(
                         "[{}] lacks {} labelled revisions, such as {}: no peer that was asked has them",
@@ -131,7 +131,7 @@ final class LabelBackfill {
                 ask(peer);
             };
             var unused =
-                    answer.whenComplete((page, failure) -> after(Duration.ZERO).execute(next));
+                    answer.whenComplete((page, failure) -> later(next, Duration.ZERO));
         }
 
         private void take(List<Place> asked, Optional<LabelPage> answer) {
@@ -155,14 +155,12 @@ final class LabelBackfill {
             places = places.subList(done, places.size());
         }
 
-        Executor after(Duration delay) {
-            return task -> {
-                try {
-                    disk.run(task, delay);
-                } catch (RejectedExecutionException e) {
-                    answered.complete(null); // the node is closed
-                }
-            };
+        void later(Runnable task, Duration delay) {
+            try {
+                disk.run(task, delay);
+            } catch (RejectedExecutionException e) {
+                answered.complete(null); // the node is closed
+            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.confab.internal.history;
 
+import dev.confab.internal.text.Shortage;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,9 +51,10 @@ final class LockedHistoryState implements HistoryStateAccess {
             finish();
             while (!waiting.isEmpty()) {
                 ReplicaStep step = waiting.element();
-                change(state -> state.take(step));
+                Consumer<HistoryState> take = state -> state.take(step);
                 waiting.remove();
                 waitingCount.decrementAndGet();
+                attempt(take, false);
             }
         }
     }
@@ -77,17 +79,28 @@ final class LockedHistoryState implements HistoryStateAccess {
     void change(Consumer<HistoryState> how) {
         synchronized (lock) {
             finish();
-            unfinished = how;
-            how.accept(historyState);
-            unfinished = null;
+            attempt(how, false);
         }
     }
 
     private void finish() {
         if (unfinished != null) {
-            historyState.reopen();
-            unfinished.accept(historyState);
+            attempt(unfinished, true);
+        }
+    }
+
+    /** A change that fails because of a bug is dropped: it would fail again, and with it every read. */
+    private void attempt(Consumer<HistoryState> how, boolean isRepeated) {
+        unfinished = how;
+        try {
+            if (isRepeated) {
+                historyState.reopen();
+            }
+            how.accept(historyState);
             unfinished = null;
+        } catch (RuntimeException | Error e) {
+            unfinished = (e instanceof Error && !isRepeated) || Shortage.of(e) != null ? how : null;
+            throw e;
         }
     }
 }

@@ -1,9 +1,11 @@
 package dev.confab.internal.replica;
 
 import dev.confab.internal.supervision.Supervisor;
+import dev.confab.internal.supervision.Vitals;
 import dev.confab.internal.text.Shortage;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Runs a task once, after a delay, on a thread that may block on the disk and is not the node loop. */
@@ -13,25 +15,39 @@ public interface DelayedExecutor {
     /** Returns at once. May throw {@link java.util.concurrent.RejectedExecutionException} once it is shut down. */
     void run(Runnable task, Duration delay);
 
-    /** Returns this single thread for idempotent tasks: the supervisor's repairs repeat each that an {@code Error} or a shortage cut short. */
+    /** Returns this single thread for idempotent tasks: the supervisor's repairs run each that a shortage cut short or kept out of the queue. */
     default DelayedExecutor retrying(Supervisor supervisor) {
+        Vitals vitals = supervisor.watch("the disk thread");
         var cutShort = new ArrayDeque<Runnable>(64); // room for all, so that adding one allocates nothing
+        BiConsumer<Runnable, Throwable> onFailure = (task, cause) -> {
+            synchronized (cutShort) {
+                if (Shortage.of(cause) != null && !cutShort.contains(task)) {
+                    cutShort.offerLast(task);
+                }
+            }
+            vitals.failed(cause);
+        };
         Consumer<Runnable> attempt = task -> {
             try {
                 task.run();
             } catch (RuntimeException | Error e) {
-                if ((e instanceof Error || Shortage.of(e) != null) && !cutShort.contains(task)) {
-                    cutShort.offerLast(task);
+                onFailure.accept(task, e);
+            }
+        };
+        supervisor.addRepair(() -> {
+            synchronized (cutShort) {
+                for (; !cutShort.isEmpty(); cutShort.remove()) {
+                    Runnable task = cutShort.element();
+                    run(() -> attempt.accept(task), Duration.ZERO);
                 }
-                throw e;
+            }
+        });
+        return (task, delay) -> {
+            try {
+                run(() -> attempt.accept(task), delay);
+            } catch (OutOfMemoryError e) {
+                onFailure.accept(task, e);
             }
         };
-        Runnable repeat = () -> {
-            while (!cutShort.isEmpty()) {
-                attempt.accept(cutShort.remove());
-            }
-        };
-        supervisor.addRepair(() -> run(repeat, Duration.ZERO));
-        return (task, delay) -> run(() -> attempt.accept(task), delay);
     }
 }

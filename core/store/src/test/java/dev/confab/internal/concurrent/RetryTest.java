@@ -84,6 +84,26 @@ final class RetryTest {
     }
 
     @Test
+    void shouldNotHoldErrorsOfTheApplicationAgainstTheNode() {
+        for (Error error : List.of(new OutOfMemoryError(), new NoClassDefFoundError("Could not initialize class A"))) {
+            watches.listen(SHOP, Watch.key("a"), event -> {
+                failures++;
+                throw error;
+            });
+            setting(ValueType.of(String.class)).onChange((before, after) -> {
+                throw error;
+            });
+        }
+
+        put("1");
+        pass(60);
+
+        assertThat(failures).isGreaterThan(2);
+        assertThat(supervisor.errorSince(0)).isEmpty();
+        assertThat(threads.problem()).isEmpty();
+    }
+
+    @Test
     void shouldEndRetriesWithTheExecutorOrTheSubscription() {
         ExecutorService ended = Executors.newSingleThreadExecutor();
         ended.shutdown();

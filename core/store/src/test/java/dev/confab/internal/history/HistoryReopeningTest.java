@@ -69,6 +69,23 @@ final class HistoryReopeningTest {
         assertThat(history.revisions(BUSY, null, HistoryRange.last(9))).containsExactly(2L);
     }
 
+    @Test
+    void shouldGoOnAfterAChangeThatAlwaysFails() {
+        CommitHistory cluster = CommitHistory.founded().grow(3);
+        var locked = new LockedHistoryState(new HistoryState(Shop.NODE, FULL, cluster.stateAt(1), false));
+        assertThatThrownBy(() -> locked.change(state -> {
+                    throw new AssertionError("in commit 2");
+                }))
+                .hasMessage("in commit 2");
+        assertThatThrownBy(locked::takeIn).hasMessage("in commit 2");
+
+        locked.add(new ReplicaStep(cluster.stateAt(2), cluster.commit(3), cluster.stateAt(3)));
+        locked.add(new ReplicaStep(cluster.stateAt(3), cluster.commit(4), cluster.stateAt(4)));
+
+        assertThat(locked.<List<Long>>look(state -> state.newestFirst(null, null, HistoryRange.last(9))))
+                .containsExactly(4L);
+    }
+
     /** Leaves the commit in the index of a namespace, and nowhere else. */
     private static void cutShort(LockedHistoryState locked, ReplicaStep step) {
         AtomicBoolean isFirst = new AtomicBoolean(true);

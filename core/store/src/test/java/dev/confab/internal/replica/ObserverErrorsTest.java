@@ -142,13 +142,42 @@ final class ObserverErrorsTest {
         node.replica.observe(copy);
         node.write(SHOP, "key", "one");
         isShort.set(true);
-        assertThatThrownBy(tasks.remove()::run).isInstanceOf(OutOfMemoryError.class);
+        tasks.remove().run();
+        assertThat(supervisor.isWell()).isFalse();
 
-        supervisor.watch("the disk thread").failed(new OutOfMemoryError());
         heal();
         tasks.remove().run();
 
         assertThat(copy.load(state -> false).head()).isEqualTo(node.agreed.head());
+    }
+
+    @Test
+    void shouldRunDiskTasksThatCouldNotBeQueuedButNotRepeatABug() {
+        Deque<Runnable> tasks = new ArrayDeque<>();
+        AtomicBoolean isShort = new AtomicBoolean(true);
+        DelayedExecutor disk = (task, delay) -> {
+            if (isShort.get()) {
+                throw new OutOfMemoryError();
+            }
+            tasks.add(task);
+        };
+        List<String> calls = new ArrayList<>();
+        Runnable bug = () -> {
+            calls.add("bug");
+            throw new AssertionError("always");
+        };
+        DelayedExecutor retrying = disk.retrying(supervisor);
+        retrying.run(bug, Duration.ZERO);
+        retrying.run(() -> calls.add("next"), Duration.ZERO);
+
+        isShort.set(false);
+        heal();
+        tasks.remove().run();
+        tasks.remove().run();
+        heal();
+
+        assertThat(calls).containsExactly("bug", "next");
+        assertThat(tasks).isEmpty();
     }
 
     private void heal() {

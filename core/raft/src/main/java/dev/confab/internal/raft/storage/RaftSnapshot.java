@@ -1,6 +1,7 @@
 package dev.confab.internal.raft.storage;
 
 import dev.confab.internal.journal.Position;
+import dev.confab.internal.raft.engine.RaftThreads;
 import io.atomix.protocols.raft.storage.snapshot.Snapshot;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotDescriptor;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotReader;
@@ -75,11 +76,14 @@ final class RaftSnapshot extends Snapshot {
     @Override
     public synchronized Snapshot persist() {
         if (buffer != null) {
-            buffer.flip();
-            Content written = new Content(buffer.pages(), buffer.remaining());
-            buffer.close();
-            buffer = null;
-            snapshots.store(position, written);
+            try (PagedBuffer written = buffer) {
+                written.flip();
+                buffer = null;
+                snapshots.store(position, new Content(written.pages(), written.remaining()));
+            } catch (Error e) { // a future of the engine swallows it, and no snapshot would ever follow
+                RaftThreads.report(Thread.currentThread(), e);
+                throw e;
+            }
         }
         return this;
     }
