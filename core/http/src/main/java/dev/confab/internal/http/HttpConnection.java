@@ -270,7 +270,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         hasLastRequest = true; // bytes may be lost, and without heap closing may fail
         hasSurplusRequest = true;
-        log.debug("closing the HTTP connection with {}", channel.remoteAddress(), cause);
-        channel.close();
+        try {
+            log.debug("closing the HTTP connection with {}", channel.remoteAddress(), cause);
+            channel.close();
+        } catch (OutOfMemoryError e) {
+            // If it reached SslHandler, that would release the pooled buffer that it has already passed to the codec.
+        }
     }
 }

@@ -57,7 +57,11 @@ final class FrameDecoder extends ByteToMessageDecoder {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
         isBroken = true;
-        context.fireExceptionCaught(failure);
+        try {
+            context.fireExceptionCaught(failure);
+        } catch (OutOfMemoryError e) {
+            // If it reached SslHandler, that would release the pooled buffer that it has already passed to this decoder.
+        }
     }
 
     private void decodeFrame(ByteBuf in, List<Object> out) {

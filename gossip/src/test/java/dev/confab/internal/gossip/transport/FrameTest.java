@@ -1,6 +1,7 @@
 package dev.confab.internal.gossip.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.internal.gossip.transport.TransportException.Kind;
@@ -8,8 +9,10 @@ import dev.confab.internal.gossip.wire.MalformedException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.DecoderException;
+import java.lang.reflect.Proxy;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -44,6 +47,18 @@ class FrameTest {
         Frame read = channel.readInbound();
         assertThat(read).usingRecursiveComparison().isEqualTo(frame);
         assertThat(bytes).hasSize(Frame.LENGTH_BYTES + frame.length());
+    }
+
+    @Test
+    void shouldThrowNothingBackAtTlsIfReportingAFailureRunsOutOfMemory() {
+        Class<?>[] types = {ChannelHandlerContext.class};
+        var context = (ChannelHandlerContext)
+                Proxy.newProxyInstance(getClass().getClassLoader(), types, (proxy, method, arguments) -> {
+                    throw new OutOfMemoryError();
+                });
+
+        assertThatCode(() -> new FrameDecoder().exceptionCaught(context, new OutOfMemoryError()))
+                .doesNotThrowAnyException();
     }
 
     @Test
