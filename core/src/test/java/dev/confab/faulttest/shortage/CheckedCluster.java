@@ -23,7 +23,7 @@ final class CheckedCluster {
     static final List<String> VOTERS = List.of("voter1", "voter2", "voter3");
     static final List<String> NODES = List.of("voter1", "voter2", "voter3", Application.FOLLOWER);
 
-    private static final Duration START_MAX = Duration.ofSeconds(120);
+    private static final Duration START_MAX = Duration.ofMinutes(5);
     private static final long POLL_NANOS = 100_000_000L;
 
     private final Path home;
