@@ -149,6 +149,7 @@ final class WriteQueue {
     }
 
     private synchronized void repair() {
+        holders.values().removeIf(CompletableFuture::isDone); // an Error failed them, and kept them from unlocking
         KeyLock all = new KeyLock();
         holders.keySet().forEach(all::add);
         held = all;
@@ -240,6 +241,9 @@ final class WriteQueue {
             start(first.start, left, lock, first.result);
         } catch (RuntimeException | Error e) {
             first.result.completeExceptionally(e);
+            if (e instanceof Error) {
+                vitals.failed(e);
+            }
         } finally {
             goOn(first, true);
         }

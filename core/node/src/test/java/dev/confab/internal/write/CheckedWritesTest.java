@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -131,6 +132,31 @@ final class CheckedWritesTest {
 
         assertThat(get(put("name", "ann"))).isInstanceOf(Outcome.Committed.class);
         assertThat(sent).hasValue(1);
+    }
+
+    @Test
+    void shouldUnlockTheKeysOfAWaitingWriteThatAnErrorFailed() {
+        threads.step(List.of());
+        var view = new RecentView(writer, replica, (epoch, now) -> OptionalLong.of(0), System::nanoTime);
+        var queue = new WriteQueue(
+                view, command -> KeyLock.of(command, replica.state(), Keyring.EMPTY), threads, System::nanoTime);
+        Operation seal = new Operation.Put(SystemNamespaces.sealRecord("prod"), "key", "value");
+        Command locking = new Command.Update(List.of(), List.of(seal), false);
+        Duration deadline = Duration.ofSeconds(20);
+        CompletableFuture<Outcome> first = new CompletableFuture<>();
+        var unused = queue.submit(locking, deadline, left -> first);
+        var second = queue.submit(locking, deadline, left -> new CompletableFuture<>() {
+            @Override
+            public CompletableFuture<Outcome> whenComplete(BiConsumer<? super Outcome, ? super Throwable> action) {
+                throw new OutOfMemoryError("Java heap space");
+            }
+        });
+        var third = queue.submit(locking, deadline, left -> first);
+
+        first.completeExceptionally(new IllegalStateException("was started"));
+
+        assertThatThrownBy(second::join).hasCauseInstanceOf(OutOfMemoryError.class);
+        assertThatThrownBy(third::join).hasMessageContaining("was started");
     }
 
     @Test
