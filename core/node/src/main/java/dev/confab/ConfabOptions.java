@@ -233,7 +233,7 @@ public final class ConfabOptions {
         /**
          * As {@link #backups(Path)}, in a directory or at {@code s3://bucket/prefix}. A bucket needs the AWS SDK, which finds credentials,
          * region and endpoint as usual, and a prefix that {@code confab backups init} has prepared. {@code none} turns the backups of a
-         * running cluster off, without a warning that they are missing.
+         * running cluster off, without a warning that they are missing. A bucket takes options, as in {@code ?region=eu-west-1&sse=AES256}.
          *
          * @throws IllegalArgumentException for any other URL
          */

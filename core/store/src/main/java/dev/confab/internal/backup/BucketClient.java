@@ -1,19 +1,28 @@
 package dev.confab.internal.backup;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.utils.FunctionalUtils;
+import software.amazon.awssdk.utils.Lazy;
+import software.amazon.awssdk.utils.ThreadFactoryBuilder;
 
 /**
  * The SDK's client, made at the first call because finding a region and credentials may block. Its failures are plain {@link IOException}s
@@ -23,13 +32,22 @@ final class BucketClient {
 
     static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Sending has no timeout of its own. */
     private static final Duration CALL_MAX = Duration.ofMinutes(10);
 
-    private @Nullable DefaultCredentialsProvider credentials;
+    private final BackupLocation.Bucket bucket;
+    private final ThreadLocal<HttpURLConnection> connection = new ThreadLocal<>();
+    private final ThreadLocal<Future<?>> abort = new ThreadLocal<>();
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
+            0, new ThreadFactoryBuilder().threadNamePrefix("confab-upload").build());
+    private final Lazy<DefaultCredentialsProvider> chain = new Lazy<>(DefaultCredentialsProvider.builder()::build);
     private @Nullable S3Client client;
     private boolean isClosed;
     private volatile String server = "Amazon S3";
+
+    BucketClient(BackupLocation.Bucket bucket) {
+        this.bucket = bucket;
+        timer.setRemoveOnCancelPolicy(true); // so its thread ends with the last upload
+    }
 
     /** A call that handles the errors which it expects. */
     interface Call<T> {
@@ -37,6 +55,14 @@ final class BucketClient {
     }
 
     <T> T call(Call<T> call) throws IOException {
+        try {
+            chain.getValue().resolveCredentials();
+        } catch (RuntimeException e) {
+            throw new IOException(
+                    "the AWS SDK gets no credentials; give the pod a role whose trust policy admits"
+                            + " its service account, or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY;"
+                            + " for an SSO profile, run aws sso login and eval \"$(aws configure export-credentials --format env)\"");
+        }
         S3Client s3 = client();
         try {
             return call.on(s3);
@@ -47,26 +73,45 @@ final class BucketClient {
             throw new IOException(server + " answers " + e.statusCode() + (code.matches("\\w{1,64}") ? " " + code : "")
                     + "; " + advice(e.statusCode()));
         } catch (RuntimeException e) {
-            throw new IOException("a request to " + server + " failed with " + kindOf(e)
-                    + "; check the endpoint with its http or https, the network and the credentials");
+            String advice = e.getCause() instanceof SSLHandshakeException
+                    ? "check the host name; add a private certificate authority to a copy of Java's cacerts with keytool -importcert,"
+                            + " and start Java with -Djavax.net.ssl.trustStore=COPY"
+                    : "check the endpoint with its http or https, the network and the credentials";
+            throw new IOException("a request to " + server + " failed with " + kindOf(e) + "; " + advice);
+        } finally {
+            endAttempt();
         }
+    }
+
+    /** Restarts the timeout of this thread's upload. Sockets have none for sending, so a timer disconnects them. */
+    void onProgress() {
+        Optional.ofNullable(abort.get()).ifPresent(pending -> pending.cancel(false));
+        if (connection.get() != null) { // the body is also read for checksums, before there is one
+            abort.set(timer.schedule(connection.get()::disconnect, SOCKET_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+        }
+    }
+
+    private void endAttempt() {
+        Optional.ofNullable(abort.get()).ifPresent(pending -> pending.cancel(false));
+        abort.remove();
+        connection.remove();
     }
 
     private static String advice(int status) {
         return switch (status) {
-            case 301, 307, 400 -> "check that AWS_REGION is the bucket's, the endpoint and the credentials";
+            case 301, 307, 400 -> "check AWS_REGION or ?region=, the endpoint, ?sse= and the credentials";
             case 401, 403 ->
-                "check the credentials, and allow s3:ListBucket, s3:GetObject, s3:PutObject and s3:DeleteObject";
+                "check the credentials, and allow s3:ListBucket, s3:GetObject, s3:PutObject and s3:DeleteObject;"
+                        + " if the bucket demands encryption of a PUT, add ?sse=AES256, ?sse=aws:kms or ?sse=aws:kms&kms-key=KEY to its location";
             case 404 -> "correct the bucket's name, or create it; the endpoint must not have that name";
-            case 501 -> "use a store that supports PUT with If-None-Match";
+            case 501 -> "use a store that supports PUT with If-None-Match, and the encryption if ?sse= is set";
             default -> "check the server";
         };
     }
 
     private static String kindOf(Throwable failure) {
-        return Objects.requireNonNullElse(failure.getCause(), failure)
-                .getClass()
-                .getSimpleName();
+        Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+        return cause.getClass().getSimpleName();
     }
 
     private synchronized S3Client client() throws IOException {
@@ -74,29 +119,27 @@ final class BucketClient {
             throw new IOException("this node is closed");
         }
         try {
-            credentials =
-                    credentials == null ? DefaultCredentialsProvider.builder().build() : credentials;
-            credentials.resolveCredentials();
-        } catch (RuntimeException e) {
-            throw new IOException(
-                    "the AWS SDK gets no credentials; give the pod a role whose trust policy admits its service account,"
-                            + " or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
-        }
-        try {
-            client = client == null ? build(credentials) : client;
+            client = client == null ? build() : client;
             return client;
-        } catch (RuntimeException e) {
-            throw new IOException("the AWS SDK finds no region, or an invalid setting (" + kindOf(e)
-                    + "); set AWS_REGION, and for an S3-compatible store AWS_ENDPOINT_URL_S3 to https://HOST:PORT");
+        } catch (GeneralSecurityException | RuntimeException e) {
+            throw new IOException(
+                    "the AWS SDK finds no region, or an invalid setting (" + kindOf(e)
+                            + "); set AWS_REGION, and for an S3-compatible store AWS_ENDPOINT_URL_S3 to https://HOST:PORT, or add ?region=REGION&endpoint=URL to the location");
         }
     }
 
     /** Compatible stores seldom have a host name for each bucket, and many refuse or store the SDK's chunks and trailing checksums. */
-    @SuppressWarnings("UnnecessaryMethodReference") // it keeps the first client from closing the chain
-    private S3Client build(DefaultCredentialsProvider chain) {
+    private S3Client build() throws GeneralSecurityException {
+        BucketConnections connections = new BucketConnections();
         S3ClientBuilder builder = S3Client.builder()
-                .credentialsProvider((AwsCredentialsProvider) chain::resolveCredentials)
-                .httpClientBuilder(UrlConnectionHttpClient.builder().socketTimeout(SOCKET_TIMEOUT))
+                .credentialsProvider(() -> chain.getValue().resolveCredentials()) // or the first client closes it
+                .region(bucket.option("region").map(Region::of).orElse(null))
+                .endpointOverride(bucket.option("endpoint").map(URI::create).orElse(null))
+                .httpClient(UrlConnectionHttpClient.create(uri -> {
+                    endAttempt(); // the SDK makes each attempt on the calling thread
+                    connection.set(FunctionalUtils.invokeSafely(() -> connections.open(uri)));
+                    return connection.get();
+                }))
                 .overrideConfiguration(calls -> calls.apiCallTimeout(CALL_MAX))
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
@@ -116,6 +159,6 @@ final class BucketClient {
     synchronized void close() {
         isClosed = true;
         Optional.ofNullable(client).ifPresent(S3Client::close);
-        Optional.ofNullable(credentials).ifPresent(DefaultCredentialsProvider::close);
+        chain.close();
     }
 }

@@ -1,5 +1,9 @@
 package dev.confab.internal.backup;
 
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import dev.confab.internal.replica.DurableFile;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -7,7 +11,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -16,9 +25,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.SdkPlugin;
+import software.amazon.awssdk.core.io.ReleasableInputStream;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.EncodingType;
@@ -28,9 +39,10 @@ import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.utils.FunctionalUtils;
 import software.amazon.awssdk.utils.Md5Utils;
 
-/** A prefix in a bucket of S3, or of a compatible store. A file is in memory while it is sent or read. Thread-safe. */
+/** A prefix in a bucket of S3, or of a compatible store. A large file is spooled while it is sent or read. Thread-safe. */
 final class BucketStore implements BackupStore {
 
     /** Of up to 1,000 names each. A cluster has about a dozen files. */
@@ -38,15 +50,19 @@ final class BucketStore implements BackupStore {
 
     static final int CONFLICTS_MAX = 3;
 
+    private static final int UNSPOOLED_BYTES_MAX = 1 << 20;
     private static final String CREATOR = "creator";
 
     private final BackupLocation.Bucket bucket;
     private final Random random;
-    private final BucketClient client = new BucketClient();
+    private final Path spoolDirectory;
+    private final BucketClient client;
 
-    BucketStore(BackupLocation.Bucket bucket, Random random) {
+    BucketStore(BackupLocation.Bucket bucket, Random random, Path spoolDirectory) {
         this.bucket = bucket;
         this.random = random;
+        this.spoolDirectory = spoolDirectory;
+        this.client = new BucketClient(bucket);
     }
 
     @Override
@@ -75,11 +91,13 @@ final class BucketStore implements BackupStore {
         return client.call(s3 -> {
             try (ResponseInputStream<GetObjectResponse> in =
                     s3.getObject(get -> get.bucket(bucket.name()).key(key(name)))) {
-                Body body = Body.of(in::transferTo);
-                if (body.length != Objects.requireNonNullElse(in.response().contentLength(), body.length)) {
-                    throw new IOException("the download of " + name + " broke off; check the network");
-                }
-                return body.open();
+                Body body = new Body(out -> {
+                    long length = in.transferTo(out);
+                    if (length != Objects.requireNonNullElse(in.response().contentLength(), length)) {
+                        throw new IOException("the download of " + name + " broke off; check the network");
+                    }
+                });
+                return body.open(false);
             } catch (NoSuchKeyException e) {
                 throw new NoSuchFileException(bucket.file(name));
             }
@@ -88,8 +106,12 @@ final class BucketStore implements BackupStore {
 
     @Override
     public void write(String name, String draft, DurableFile.Content content) throws IOException {
-        Body body = Body.of(content);
-        client.call(s3 -> put(s3, PutObjectRequest.builder(), name, body));
+        Body body = new Body(content);
+        try {
+            client.call(s3 -> put(s3, PutObjectRequest.builder(), name, body));
+        } finally {
+            body.release();
+        }
     }
 
     /** The SDK repeats a PUT whose answer was lost, and gets 412 for its own object. So the object says who created it. */
@@ -99,11 +121,8 @@ final class BucketStore implements BackupStore {
         return client.call(s3 -> {
             for (int attempt = 1; ; attempt++) {
                 try {
-                    put(
-                            s3,
-                            PutObjectRequest.builder().ifNoneMatch("*").metadata(Map.of(CREATOR, creator)),
-                            name,
-                            new Body());
+                    var request = PutObjectRequest.builder().ifNoneMatch("*").metadata(Map.of(CREATOR, creator));
+                    put(s3, request, name, new Body(out -> {}));
                     return true;
                 } catch (S3Exception e) {
                     if (e.statusCode() == 412) {
@@ -130,12 +149,12 @@ final class BucketStore implements BackupStore {
     /** Every store checks Content-MD5, and a bucket with Object Lock demands a checksum. */
     private PutObjectResponse put(S3Client s3, PutObjectRequest.Builder request, String name, Body body)
             throws IOException {
+        bucket.option("sse").ifPresent(request::serverSideEncryption);
+        bucket.option("kms-key").ifPresent(request::ssekmsKeyId);
+        request.bucket(bucket.name()).key(key(name)).contentMD5(Md5Utils.md5AsBase64(body.open(true)));
+        var stream = FunctionalUtils.safeSupplier(() -> body.open(true));
         return s3.putObject(
-                request.bucket(bucket.name())
-                        .key(key(name))
-                        .contentMD5(Md5Utils.md5AsBase64(body.open()))
-                        .build(),
-                RequestBody.fromContentProvider(body::open, body.length, "application/octet-stream"));
+                request.build(), RequestBody.fromContentProvider(stream::get, body.length, "application/octet-stream"));
     }
 
     /** Without retries: a second try could delete the claim that another node has made meanwhile. */
@@ -167,34 +186,71 @@ final class BucketStore implements BackupStore {
         client.close();
     }
 
-    /** Bytes in small pieces: one growing array would need three times their size. */
-    private static final class Body extends OutputStream {
+    /** Bytes of which the first are in a file without a name, if they are many, and the rest in memory. */
+    private final class Body extends OutputStream {
 
-        private final List<byte[]> pieces = new ArrayList<>();
+        private final List<ByteBuffer> pieces = new ArrayList<>();
+        private @Nullable FileChannel file;
         private long length;
+        private long spooled;
 
-        static Body of(DurableFile.Content content) throws IOException {
-            Body body = new Body();
-            try (OutputStream out = new BufferedOutputStream(body)) {
+        Body(DurableFile.Content content) throws IOException {
+            try {
+                OutputStream out = new BufferedOutputStream(this);
                 content.writeTo(out);
+                out.flush();
+            } catch (IOException | RuntimeException | Error e) {
+                release();
+                throw e;
             }
-            return body;
         }
 
         @Override
-        public void write(int value) {
+        public void write(int value) throws IOException {
             write(new byte[] {(byte) value}, 0, 1);
         }
 
         @Override
-        public void write(byte[] bytes, int offset, int count) {
-            pieces.add(Arrays.copyOfRange(bytes, offset, offset + count));
+        public void write(byte[] bytes, int offset, int count) throws IOException {
+            pieces.add(ByteBuffer.wrap(Arrays.copyOfRange(bytes, offset, offset + count)));
             length += count;
+            try {
+                while (length - spooled > UNSPOOLED_BYTES_MAX) {
+                    if (file == null) { // Unix unlinks it at once, so a kill leaves nothing
+                        Path path = Files.createTempFile(spoolDirectory, "confab-", ".spool");
+                        file = FileChannel.open(path, READ, WRITE, DELETE_ON_CLOSE);
+                    }
+                    spooled += file.write(pieces.get(0));
+                    pieces.removeIf(piece -> !piece.hasRemaining());
+                }
+            } catch (IOException e) { // a full disk must not prevent a backup that fits into the heap
+                if (length - spooled > Runtime.getRuntime().maxMemory() / 4) {
+                    throw new IOException("a large backup needs space and write access in " + spoolDirectory, e);
+                }
+            }
         }
 
-        InputStream open() {
-            return new SequenceInputStream(Collections.enumeration(
-                    pieces.stream().map(ByteArrayInputStream::new).toList()));
+        /** Reads from the start, which invalidates earlier streams. An upload is read again, a download only once. */
+        InputStream open(boolean isUpload) throws IOException {
+            List<InputStream> parts = new ArrayList<>();
+            if (file != null) {
+                InputStream in = Channels.newInputStream(file.position(0));
+                parts.add(isUpload ? ReleasableInputStream.wrap(in).disableClose() : in);
+            }
+            pieces.forEach(b -> parts.add(new ByteArrayInputStream(b.array(), b.position(), b.remaining())));
+            return new SequenceInputStream(Collections.enumeration(parts)) {
+                @Override
+                public int read(byte[] bytes, int offset, int count) throws IOException {
+                    client.onProgress();
+                    return super.read(bytes, offset, count);
+                }
+            };
+        }
+
+        void release() throws IOException {
+            if (file != null) {
+                file.close();
+            }
         }
     }
 }

@@ -7,11 +7,19 @@ import dev.confab.internal.state.State;
 import dev.confab.testing.FakeS3;
 import dev.confab.testing.TestS3;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class BucketStoreTest extends BackupStoreContract {
@@ -119,6 +127,88 @@ final class BucketStoreTest extends BackupStoreContract {
         pods.pass(60);
 
         assertThat(String.join("", s3.requests)).isEqualTo("LISTGETPUT".repeat(12));
+    }
+
+    @Test
+    void shouldEncryptAsTheAdviceSays(@TempDir Path spool) throws IOException {
+        s3.demandedHeaders = Map.of("x-amz-server-side-encryption", "AES256");
+        assertThatThrownBy(() -> store.create("a")).hasMessageContainingAll("s3:PutObject", "?sse=AES256");
+
+        reopen("?sse=AES256", spool);
+
+        assertThat(store.create("a")).isTrue();
+    }
+
+    @Test
+    void shouldUseItsOwnEndpointRegionAndKey(@TempDir Path spool) throws IOException {
+        String key = "arn:aws:kms:eu-west-1:1:key/a-b";
+        s3.demandedHeaders = Map.of(
+                "x-amz-server-side-encryption",
+                "aws:kms",
+                "x-amz-server-side-encryption-aws-kms-key-id",
+                key,
+                "Authorization",
+                "/eu-west-1/");
+        reopen(
+                "?sse=aws:kms&kms-key=" + key + "&region=eu-west-1&endpoint=" + System.getProperty("aws.endpointUrlS3"),
+                spool);
+
+        try (FakeS3 ofApplication = new FakeS3()) {
+            store.write("a", "", out -> out.write(7));
+
+            assertThat(ofApplication.requests).isEmpty();
+        }
+        assertThat(s3.requests).containsExactly("PUT");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldSpoolInAFileWithoutANameAndCloseIt(@TempDir Path spool) throws IOException {
+        reopen("", spool);
+        store.write("a", "", out -> {
+            out.write(new byte[2_200_000]);
+            out.close();
+            assertThat(openFiles(spool)).isOne();
+            assertThat(spool).isEmptyDirectory();
+        });
+        try (InputStream in = store.read("a")) {
+            assertThat(in.read()).isZero();
+            assertThat(openFiles(spool)).isOne();
+        }
+        s3.cutsDownloads = true;
+        assertThatThrownBy(() -> read("a")).isInstanceOf(IOException.class);
+
+        assertThat(openFiles(spool)).isZero();
+    }
+
+    @Test
+    void shouldUseTheHeapIfItCannotSpool(@TempDir Path home) throws IOException {
+        reopen("", Files.createFile(home.resolve("no-directory")));
+        byte[] bytes = new byte[1_100_000];
+        new Random(1).nextBytes(bytes);
+
+        store.write("a", "", out -> out.write(bytes));
+
+        assertThat(read("a")).isEqualTo(bytes);
+    }
+
+    private void reopen(String query, Path spool) {
+        store.close();
+        store = new BucketStore((BackupLocation.Bucket) BackupLocation.parse(location + query), new Random(1), spool);
+    }
+
+    private static int openFiles(Path directory) throws IOException {
+        int count = 0;
+        try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+            for (Path descriptor : descriptors) {
+                try {
+                    count += Files.readSymbolicLink(descriptor).startsWith(directory.toRealPath()) ? 1 : 0;
+                } catch (NoSuchFileException e) {
+                    // closed meanwhile
+                }
+            }
+        }
+        return count;
     }
 
     private static void assertRefuses(Pods.Pod pod, String why) {

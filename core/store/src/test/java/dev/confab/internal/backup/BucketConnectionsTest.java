@@ -1,0 +1,203 @@
+package dev.confab.internal.backup;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.confab.testing.FakeS3;
+import dev.confab.testing.Sleep;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import javax.net.ServerSocketFactory;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLServerSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+final class BucketConnectionsTest {
+
+    /** Far more than sockets buffer. */
+    private static final int MIBS = 20;
+
+    private static final int MIB = 1 << 20;
+    private static final String PASSWORD = "secret";
+
+    @TempDir
+    static Path home;
+
+    private static SSLContext tls;
+
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private Properties properties;
+
+    @BeforeAll
+    static void createCertificate() throws Exception {
+        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool"));
+        command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=localhost"));
+        command.addAll(List.of("-keystore", home.resolve("keys").toString(), "-storepass", PASSWORD));
+        assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+        keys.init(KeyStore.getInstance(home.resolve("keys").toFile(), PASSWORD.toCharArray()), PASSWORD.toCharArray());
+        tls = SSLContext.getInstance("TLS");
+        tls.init(keys.getKeyManagers(), null, null);
+    }
+
+    @BeforeEach
+    void setCredentials() throws IOException {
+        new FakeS3().close();
+        properties = (Properties) System.getProperties().clone();
+    }
+
+    @AfterEach
+    void stop() {
+        System.setProperties(properties);
+        threads.shutdownNow();
+    }
+
+    /** All at once, because each takes the whole timeout. */
+    @Test
+    void shouldRepeatStalledUploadsButNotASlowOne() throws Exception {
+        System.setProperty("javax.net.ssl.trustStore", home.resolve("keys").toString());
+        System.setProperty("javax.net.ssl.trustStorePassword", PASSWORD);
+        SSLContext.getInstance("TLS").init(null, null, null); // while the JDK loads it, other threads get the old one
+        List<Callable<Void>> cases = List.of(
+                () -> stall(listen(ServerSocketFactory.getDefault())),
+                () -> stall(listen("TLSv1.2")),
+                () -> stall(listen("TLSv1.3")),
+                this::readSlowly);
+
+        assertThat(threads.invokeAll(cases, 60, SECONDS))
+                .allSatisfy(result -> assertThat(result).succeedsWithin(Duration.ZERO));
+        await().until(() -> Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().startsWith("confab-upload")));
+    }
+
+    @Test
+    void shouldSayHowToTrustAPrivateAuthority() throws Exception {
+        System.setProperty("aws.maxAttempts", "1");
+        try (ServerSocket server = listen("TLSv1.3")) {
+            Future<Void> upload = upload(server, 0);
+            try (Socket socket = server.accept()) {
+                assertThatThrownBy(() -> readHeaders(socket)).isInstanceOf(IOException.class);
+            }
+            assertThatThrownBy(upload::get).hasMessageContaining("-Djavax.net.ssl.trustStore");
+        }
+    }
+
+    @Test
+    void shouldUseTheProxyOfTheSdk() throws Exception {
+        try (ServerSocket server = listen(ServerSocketFactory.getDefault());
+                ServerSocket proxy = listen(ServerSocketFactory.getDefault())) {
+            System.setProperty("http.proxyHost", "localhost");
+            System.setProperty("http.proxyPort", String.valueOf(proxy.getLocalPort()));
+            System.setProperty("http.nonProxyHosts", "other");
+            System.setProperty("http.proxyUser", "a");
+            System.setProperty("http.proxyPassword", "b");
+            Future<Void> upload = upload(server, 0);
+            try (Socket socket = proxy.accept()) {
+                assertThat(readHeaders(socket)).contains("PUT http://localhost:" + server.getLocalPort(), "Basic YTpi");
+                finish(socket, upload);
+            }
+        }
+    }
+
+    private Void stall(ServerSocket server) throws Exception {
+        Future<Void> upload = upload(server, MIBS);
+        try (server;
+                Socket silent = server.accept()) {
+            readHeaders(silent);
+            try (Socket second = server.accept()) {
+                readHeaders(second);
+                assertThatThrownBy(() -> silent.getInputStream().skipNBytes((long) MIBS * MIB))
+                        .isInstanceOf(IOException.class);
+                second.getInputStream().skipNBytes((long) MIBS * MIB);
+                return finish(second, upload);
+            }
+        }
+    }
+
+    private Void readSlowly() throws Exception {
+        try (ServerSocket server = listen(ServerSocketFactory.getDefault())) {
+            Future<Void> upload = upload(server, MIBS);
+            try (Socket socket = server.accept()) {
+                readHeaders(socket);
+                for (int i = 0; i < MIBS; i++) {
+                    Sleep.atLeast(Duration.ofSeconds(i <= BucketClient.SOCKET_TIMEOUT.toSeconds() ? 1 : 0));
+                    socket.getInputStream().skipNBytes(MIB);
+                }
+                return finish(socket, upload);
+            }
+        }
+    }
+
+    private Future<Void> upload(ServerSocket server, int mibs) {
+        String endpoint =
+                (server instanceof SSLServerSocket ? "https" : "http") + "://localhost:" + server.getLocalPort();
+        var bucket = (BackupLocation.Bucket) BackupLocation.parse("s3://acme?endpoint=" + endpoint);
+        return threads.submit(() -> {
+            try (BucketStore store = new BucketStore(bucket, new Random(1), home)) {
+                store.write("a", "", out -> {
+                    for (int i = 0; i < mibs; i++) {
+                        out.write(new byte[MIB]);
+                    }
+                });
+            }
+            return null;
+        });
+    }
+
+    private static ServerSocket listen(String protocol) throws IOException {
+        SSLServerSocket server = (SSLServerSocket) listen(tls.getServerSocketFactory());
+        server.setEnabledProtocols(new String[] {protocol});
+        return server;
+    }
+
+    private static ServerSocket listen(ServerSocketFactory factory) throws IOException {
+        ServerSocket server = factory.createServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        server.setReceiveBufferSize(1 << 17);
+        server.setSoTimeout(30_000);
+        return server;
+    }
+
+    private static String readHeaders(Socket socket) throws IOException {
+        StringBuilder headers = new StringBuilder();
+        while (headers.indexOf("\r\n\r\n") < 0) {
+            int next = socket.getInputStream().read();
+            if (next < 0) {
+                throw new IOException("closed within the headers");
+            }
+            headers.append((char) next);
+        }
+        if (headers.indexOf("100-continue") >= 0) {
+            socket.getOutputStream().write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(ISO_8859_1));
+        }
+        return headers.toString();
+    }
+
+    private static Void finish(Socket socket, Future<Void> upload) throws Exception {
+        socket.getOutputStream()
+                .write("HTTP/1.1 200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n".getBytes(ISO_8859_1));
+        return upload.get();
+    }
+}
