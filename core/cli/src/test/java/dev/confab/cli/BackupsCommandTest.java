@@ -50,10 +50,13 @@ final class BackupsCommandTest {
             old.map("app").put("key", "kept").join();
         }
 
-        Ended begun = run("backups move " + directory + " " + bucket);
+        String options = "?sse=AES256&endpoint=" + s3.environment().get("AWS_ENDPOINT_URL_S3");
+        s3.demandedHeaders = Map.of("x-amz-server-side-encryption", "AES256");
+        Ended begun = run("backups move " + directory + " " + bucket + options);
         assertThat(restore(bucket, "early").err()).contains("being moved");
         assertThat(restore(s3.newPrefix(), "typo").err()).contains("check the prefix");
-        assertThat(run(begun.out().strip().replaceFirst(".* confab ", "")).out())
+        assertThat(run(begun.out().strip().replaceFirst(".* confab ", "").replace("'", ""))
+                        .out())
                 .contains("is retired");
 
         try (Stream<Path> files = Files.list(directory)) {
@@ -63,11 +66,12 @@ final class BackupsCommandTest {
             assertThat(restore(stale.toString(), "stale").err()).contains("retired", bucket);
         }
         try (BackupCatalog catalog = new BackupCatalog(BackupLocation.parse(bucket), "shop", new Random())) {
-            assertThat(restore(catalog.lastWritten().orElseThrow(), "named").out())
+            assertThat(restore(catalog.lastWritten().orElseThrow() + options, "named")
+                            .out())
                     .startsWith("restored: ")
                     .isEqualTo(restore(bucket, "newest").out());
         }
-        try (Confab next = start("next", bucket).awaitReady(PATIENCE)) {
+        try (Confab next = start("next", bucket + options).awaitReady(PATIENCE)) {
             assertThat(next.map("app").get("key")).contains("kept");
             assertThat(next.head().epoch().counter()).isEqualTo(2);
         }
