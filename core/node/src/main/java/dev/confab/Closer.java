@@ -80,7 +80,8 @@ final class Closer {
 
     /** A callback needs more than a suspicion, because a close on another thread waits for it. */
     private boolean mayBeStalled() {
-        return threads.supervisor().hasStall() || (threads.loopBusyTime().compareTo(SUSPICIOUS) > 0 && !CallbackThreads.isCurrent());
+        return threads.supervisor().hasStall()
+                || (threads.loopBusyTime().compareTo(SUSPICIOUS) > 0 && !CallbackThreads.isCurrent());
     }
 
     private void onShutdown() {

@@ -33,7 +33,9 @@ final class StalledLedgerTest {
             Confab sick = cluster.nodes().get((cluster.nodes().indexOf(healthy) + 1) % 3);
             String name = sick.status().node();
 
-            await().until(() -> raftThreadOf(name), Optional::isPresent).orElseThrow().execute(gate::join);
+            await().until(() -> raftThreadOf(name), Optional::isPresent)
+                    .orElseThrow()
+                    .execute(gate::join);
 
             await().atMost(PATIENCE).untilAsserted(() -> {
                 assertThat(healthy.inspect().join().voters())
@@ -46,9 +48,10 @@ final class StalledLedgerTest {
 
             cluster.join("spare", options -> options.dataDirectory(home.resolve("spare")));
 
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(healthy.status().voters())
-                    .contains("spare")
-                    .doesNotContain(name));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(healthy.status().voters())
+                            .contains("spare")
+                            .doesNotContain(name));
             gate.complete(null);
         } finally {
             gate.complete(null);

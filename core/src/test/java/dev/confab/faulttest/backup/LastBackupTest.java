@@ -43,7 +43,8 @@ final class LastBackupTest {
             throws IOException {
         minio = new Minio(shared.resolve("minio"));
         original = new Prefix(minio);
-        Pod.Template pods = new Pod.Template(shared, original.location(), HISTORY_MIB, Pod.PATIENCE, minio.environment());
+        Pod.Template pods =
+                new Pod.Template(shared, original.location(), HISTORY_MIB, Pod.PATIENCE, minio.environment());
         try (Pod founder = pods.start("founder", "-Xmx384m")) { // a burst of large writes needs more heap
             founder.fillHistory();
             founder.closeInOrder();
@@ -82,14 +83,15 @@ final class LastBackupTest {
             assertThat(values).contains("first", "last", "table-0", "table-1");
             assertSaved(bucket, acknowledged);
             proxy.deliverLate(Fault.SILENT_AND_LATE);
+            proxy.deliverLate(Fault.RESET_AND_LATE);
             assertSaved(bucket, acknowledged);
-            assertSuccessorHas(values, bucket, proxy);
+            assertSuccessorHas(values, bucket);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError("seed " + seed + ", logs in " + home + ": " + e.getMessage() + "\n" + faults, e);
         }
     }
 
-    private void assertSuccessorHas(String values, Prefix bucket, FaultyProxy proxy) throws IOException {
+    private void assertSuccessorHas(String values, Prefix bucket) throws IOException {
         Prefix.Stored newest = bucket.newest(".backup");
         boolean hasHistory = newest.hasHistoryOf(HISTORY_MIB);
         if (!hasHistory) {
@@ -100,8 +102,6 @@ final class LastBackupTest {
         }
         try (Pod successor = pods(bucket, minio.environment()).start("successor")) {
             assertThat(successor.values()).isEqualTo(values);
-            // Any earlier, an open heartbeat could replace the continuable one, which costs the successor 30 s.
-            proxy.deliverLate(Fault.RESET_AND_LATE);
             long acknowledged = successor.put("next");
 
             successor.closeInOrder();
@@ -121,7 +121,9 @@ final class LastBackupTest {
 
     private static Prefix copyOfOriginal() {
         Prefix copy = new Prefix(minio);
-        Stream.of(".backup", ".heartbeat").map(original::newest).forEach(file -> original.copy(file, copy, file.name()));
+        Stream.of(".backup", ".heartbeat")
+                .map(original::newest)
+                .forEach(file -> original.copy(file, copy, file.name()));
         return copy;
     }
 

@@ -23,7 +23,8 @@ final class LongHistoryTest {
             throws IOException {
         try (Minio minio = new Minio(home.resolve("minio"));
                 Prefix bucket = new Prefix(minio)) {
-            Pod.Template pods = new Pod.Template(home, bucket.location(), HISTORY_MIB, Pod.PATIENCE, minio.environment());
+            Pod.Template pods =
+                    new Pod.Template(home, bucket.location(), HISTORY_MIB, Pod.PATIENCE, minio.environment());
             try (Pod founder = pods.start("founder")) {
                 long early = founder.put("early");
                 String earlyValues = founder.values();

@@ -41,7 +41,8 @@ public final class Pod implements AutoCloseable {
                     Integer.toString(historyMib),
                     closeWithin.toString()));
             Path log = home.resolve(name + ".log");
-            Pod pod = new Pod(NodeProcess.start(new NodeRun(name, 1), command, environment, log, (who, line) -> {}), log);
+            Pod pod =
+                    new Pod(NodeProcess.start(new NodeRun(name, 1), command, environment, log, (who, line) -> {}), log);
             pod.ask("ready", PATIENCE);
             return pod;
         }
@@ -86,7 +87,8 @@ public final class Pod implements AutoCloseable {
         String answer = process.ask(command + " " + argument, PATIENCE);
         if (!answer.startsWith("ok\t")) {
             close();
-            throw new AssertionError("expected an answer to " + command + ", but the pod is " + answer + "; see " + log);
+            throw new AssertionError(
+                    "expected an answer to " + command + ", but the pod is " + answer + "; see " + log);
         }
         return answer.substring(3);
     }

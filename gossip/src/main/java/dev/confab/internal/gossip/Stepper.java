@@ -76,12 +76,12 @@ public final class Stepper {
         dueNanos = now + TICK_NANOS; // also if a part fails
         isAwake = true;
         for (int part = 0; part < parts.size(); part++) {
-try {
-parts.get(part).onTick();
-} catch (Error e) {
-onError.accept(e);
-}
-}
+            try {
+                parts.get(part).onTick();
+            } catch (Error e) {
+                onError.accept(e);
+            }
+        }
         isAwake = false; // before the parts are asked: what comes after that they may not know of
         for (int part = 0; part < parts.size(); part++) {
             updateDue(part);

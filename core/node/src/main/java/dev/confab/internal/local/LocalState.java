@@ -103,7 +103,10 @@ public final class LocalState {
                 ? "restart this node"
                 : "run `confab backup`, stop this node, empty the directory and start it as a new node; if no majority"
                         + " of the voters has its files, restore that backup instead";
-        if (replica.state().revision() > 0 && diskCopy != null && diskCopy.failure().isEmpty() && !DiskCopy.isIn(place.path())) {
+        if (replica.state().revision() > 0
+                && diskCopy != null
+                && diskCopy.failure().isEmpty()
+                && !DiskCopy.isIn(place.path())) {
             needed.add(place.path().resolve("replica.snapshot"));
         }
         needed.addAll(history.files());

@@ -77,7 +77,7 @@ public final class Watchdog {
         try {
             boolean hasProgress = false;
             for (Iterator<Call> open = calls.iterator(); open.hasNext(); ) {
-Call call = open.next();
+                Call call = open.next();
                 if (call.future.isDone()) {
                     hasProgress |= !call.future.isCompletedExceptionally();
                     open.remove();

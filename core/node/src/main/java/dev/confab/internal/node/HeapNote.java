@@ -1,13 +1,26 @@
 package dev.confab.internal.node;
 
 import dev.confab.history.HistoryOptions;
+import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.state.State;
+import dev.confab.internal.text.Log;
 import java.util.Optional;
 
 /** Compares the heap with the table in docs/guide/deploy.md#sizing. */
 final class HeapNote {
 
+    private static final Log log = Log.of(HeapNote.class);
+
     private HeapNote() {}
+
+    static void log(NodeOptions options, State state) {
+        of(
+                        state,
+                        options.history(),
+                        options.dataDirectory() != null,
+                        Runtime.getRuntime().maxMemory())
+                .ifPresent(note -> log.info("[{}] {}", options.node(), note));
+    }
 
     /** Returns advice if the heap is over an eighth too small: the JVM may report that much less than -Xmx. */
     static Optional<String> of(State state, HistoryOptions history, boolean hasDirectory, long heapBytes) {

@@ -179,6 +179,7 @@ public final class Node implements AutoCloseable {
         threads.step(Stream.concat(parts.stream(), agreement.backups.parts()).toList());
         network.startDiscovery();
         log.info("[{}] started in cluster {} at {}", options.node(), options.cluster(), network.transport.advertised());
+        var unused = replica().reached(1).thenAccept(state -> HeapNote.log(options, state));
     }
 
     /**

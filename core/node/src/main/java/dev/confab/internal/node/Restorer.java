@@ -61,12 +61,10 @@ public final class Restorer {
         if (!bucket.prefix().endsWith(".backup/")) {
             return restore(options, file, bucket, BackupCatalog::readLastWritten);
         }
-        int name = file.lastIndexOf('/') + 1;
-        return restore(
-                options,
-                file,
-                BackupLocation.parse(file.substring(0, name)),
-                beside -> beside.readFile(file.substring(name)));
+        String key = bucket.prefix().substring(0, bucket.prefix().length() - 1);
+        int name = key.lastIndexOf('/') + 1;
+        var parent = new BackupLocation.Bucket(bucket.name(), key.substring(0, name), bucket.query());
+        return restore(options, file, parent, beside -> beside.readFile(key.substring(name)));
     }
 
     /** The file may be one of the automatic backups, with newer ones beside it. */

@@ -139,7 +139,8 @@ final class WriteQueue {
     /** The write is overdue on a sick node. It may have been dropped with its lock or its place in the queue. */
     @SuppressWarnings({"ReferenceEquality", "UndefinedEquals"}) // a write is known by its future
     private synchronized RuntimeException giveUp(CompletableFuture<Outcome> result, String why) {
-        Optional<Waiting> queued = waiting.stream().filter(each -> each.result == result).findFirst();
+        Optional<Waiting> queued =
+                waiting.stream().filter(each -> each.result == result).findFirst();
         boolean isUnsent = queued.isPresent() && queued.get() != busy;
         queued.ifPresent(this::remove);
         if (holders.values().remove(result) || queued.isPresent()) {

@@ -71,7 +71,11 @@ public final class BackupDirectory implements AutoCloseable {
         AwsSdk.requireFor(location);
         return location instanceof BackupLocation.Directory directory
                 ? new DirectoryStore(directory.path())
-                : new BucketStore((BackupLocation.Bucket) location, random);
+                : new BucketStore((BackupLocation.Bucket) location, random, spool);
+    }
+
+    long repeatedWrites() {
+        return store.repeatedWrites();
     }
 
     Listing list() throws IOException {
@@ -79,7 +83,7 @@ public final class BackupDirectory implements AutoCloseable {
         if (location instanceof BackupLocation.Bucket && !listing.files().contains(names.marker())) {
             throw new IOException("it has no " + names.marker()
                     + "; if this cluster has had backups there, correct the prefix or the cluster's name. Otherwise run "
-                    + command("init", location.toString()) + ", or confab backups move if they are elsewhere");
+                    + command("init", location.withOptions()) + ", or confab backups move if they are elsewhere");
         }
         return listing;
     }

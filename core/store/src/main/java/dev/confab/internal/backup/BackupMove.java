@@ -65,7 +65,8 @@ public final class BackupMove {
             source.beginMove(marker);
             copyIfNewer(source.list(), false);
         });
-        return marker.finishCommand(source);
+        String origin = source.location().withOptions();
+        return new MoveMarker(origin, target.location().withOptions()).finishCommand(source);
     }
 
     /**
@@ -117,8 +118,8 @@ public final class BackupMove {
         run(to, () -> {
             Listing listing = target.list();
             target.requireNotRetired(listing);
-            Optional<State> present =
-                    listing.newest().map(stored -> target.summarize(stored.name()).state());
+            Optional<State> present = listing.newest()
+                    .map(stored -> target.summarize(stored.name()).state());
             require(
                     old.isPresent() || present.isPresent(),
                     "neither place has a backup; wait until the leader has written one");

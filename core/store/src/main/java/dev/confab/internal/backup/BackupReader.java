@@ -72,8 +72,9 @@ final class BackupReader {
                         full -> log.warn(missing + advice, context.node(), stored.file(), full.file()),
                         () -> log.info(missing, context.node(), stored.file()));
         if (begun.backup().records().isEmpty()) {
-            context.threads().execute(() -> DirectoryJob.attempt(context, report)
-                    .ifPresent(why -> log.warn(missing + "; {}", context.node(), stored.file(), why)));
+            context.threads()
+                    .execute(() -> DirectoryJob.attempt(context, report)
+                            .ifPresent(why -> log.warn(missing + "; {}", context.node(), stored.file(), why)));
         }
     }
 }

@@ -21,6 +21,11 @@ interface BackupStore extends AutoCloseable {
      */
     void write(String name, String draft, DurableFile.Content content) throws IOException;
 
+    /** How often a write was sent again. The earlier attempt may still arrive, and replace a later write. Does not block. */
+    default long repeatedWrites() {
+        return 0;
+    }
+
     /** Creates an empty file; false if it exists. Of several calls at once, one succeeds. */
     boolean create(String name) throws IOException;
 

@@ -89,11 +89,11 @@ final class BackupWriter {
         if (isClosed || !beating.tryAcquire()) {
             return;
         }
-        long startNanos = context.nanos();
+        long repeated = directory.repeatedWrites();
         boolean isSettled = false;
         try {
             writeHeartbeat(generation, state, Heartbeat.Phase.OPEN);
-            isSettled = context.nanos() - startNanos < Backups.HEARTBEAT_INTERVAL.toNanos(); // else it was retried
+            isSettled = directory.repeatedWrites() == repeated;
         } finally {
             settledNanos = isSettled ? settledNanos : context.nanos() + LATE_MAX.toNanos();
             beating.release();
@@ -223,7 +223,8 @@ final class BackupWriter {
     private Lineage lineageIn(StoredBackup backup) {
         Owned read = lastRead;
         if (read == null || !read.backup().equals(backup)) {
-            read = new Owned(backup, Lineage.of(directory.summarize(backup.name()).state()));
+            read = new Owned(
+                    backup, Lineage.of(directory.summarize(backup.name()).state()));
             lastRead = read;
         }
         return read.lineage();

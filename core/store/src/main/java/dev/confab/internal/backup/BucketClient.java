@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
@@ -40,6 +41,7 @@ final class BucketClient {
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
             0, new ThreadFactoryBuilder().threadNamePrefix("confab-upload").build());
     private final Lazy<DefaultCredentialsProvider> chain = new Lazy<>(DefaultCredentialsProvider.builder()::build);
+    private final AtomicLong repeatedUploads = new AtomicLong();
     private @Nullable S3Client client;
     private boolean isClosed;
     private volatile String server = "Amazon S3";
@@ -136,6 +138,9 @@ final class BucketClient {
                 .region(bucket.option("region").map(Region::of).orElse(null))
                 .endpointOverride(bucket.option("endpoint").map(URI::create).orElse(null))
                 .httpClient(UrlConnectionHttpClient.create(uri -> {
+                    if (abort.get() != null) {
+                        repeatedUploads.incrementAndGet();
+                    }
                     endAttempt(); // the SDK makes each attempt on the calling thread
                     connection.set(FunctionalUtils.invokeSafely(() -> connections.open(uri)));
                     return connection.get();
@@ -149,6 +154,10 @@ final class BucketClient {
             endpoint.ifPresent(uri -> server = uri.getHost() + (uri.getPort() < 0 ? "" : ":" + uri.getPort()));
             return builder.forcePathStyle(endpoint.isPresent()).build();
         }
+    }
+
+    long repeatedUploads() {
+        return repeatedUploads.get();
     }
 
     /** Who answers, for messages. */

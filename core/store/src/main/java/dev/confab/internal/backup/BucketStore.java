@@ -114,6 +114,11 @@ final class BucketStore implements BackupStore {
         }
     }
 
+    @Override
+    public long repeatedWrites() {
+        return client.repeatedUploads();
+    }
+
     /** The SDK repeats a PUT whose answer was lost, and gets 412 for its own object. So the object says who created it. */
     @Override
     public boolean create(String name) throws IOException {

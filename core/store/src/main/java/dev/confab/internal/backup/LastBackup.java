@@ -41,8 +41,13 @@ record LastBackup(
             AtomicLong found = new AtomicLong();
             hedge(RETRY_NANOS, () -> found.compareAndSet(0, writer.generation(state)));
             CountDownLatch first = save(found.get());
+            await(first, leftNanos() / 3 * 2);
             long generation = isLast ? generationToClose(found.get()) : found.get();
-            CountDownLatch rest = generation == found.get() ? first : save(generation);
+            CountDownLatch rest = first;
+            if (generation != found.get()) {
+                rest = save(generation);
+                await(rest, leftNanos() / 3);
+            }
             if (isLast) {
                 var phase = prepareContinuation.getAsBoolean() ? Heartbeat.Phase.CONTINUABLE : Heartbeat.Phase.CLOSED;
                 hedge(RETRY_NANOS, () -> writer.writeHeartbeat(generation, state, phase));
@@ -60,7 +65,7 @@ record LastBackup(
         }
     }
 
-    /** Writes the values, and waits for the history for two thirds of the time left. The latch opens when that write has ended. */
+    /** Writes the values, and begins to write the history. The latch opens when that has ended. */
     private CountDownLatch save(long generation) throws InterruptedException {
         boolean isLarge = history.isOn() && history.backupBytes() > SMALL_HISTORY_BYTES;
         Optional<StoredBackup> present = writer.current(state).filter(found -> found.generation() == generation);
@@ -71,13 +76,11 @@ record LastBackup(
                 hedge(Long.MAX_VALUE, () -> writer.write(generation, state, backup, time));
             }
         }
-        CountDownLatch rest = optional("back up the history", () -> {
+        return optional("back up the history", () -> {
             if (isLarge && present.filter(context.directory()::hasHistory).isEmpty()) {
                 saveHistory(generation, present.map(StoredBackup::written).orElse(time));
             }
         });
-        await(rest, leftNanos() / 3 * 2);
-        return rest;
     }
 
     private void saveHistory(long generation, Instant ofValues) throws IOException {
@@ -97,7 +100,9 @@ record LastBackup(
     private long generationToClose(long own) throws InterruptedException {
         AtomicLong generation = new AtomicLong(own);
         if (!writer.stopBeats(Math.min(RETRY_NANOS, leftNanos() / 3))) {
-            hedge(RETRY_NANOS, () -> generation.compareAndSet(own, context.directory().createHeartbeat(own + 1) ? own + 1 : own));
+            hedge(
+                    RETRY_NANOS,
+                    () -> generation.compareAndSet(own, context.directory().createHeartbeat(own + 1) ? own + 1 : own));
         }
         return generation.get();
     }

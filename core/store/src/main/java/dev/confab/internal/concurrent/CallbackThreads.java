@@ -103,7 +103,8 @@ public final class CallbackThreads {
                 .or(() -> Optional.ofNullable(pendingRetries())
                         .map(retry -> retry.cause)
                         .map(cause -> "a listener, setting or bean has not got the last change, and is retried: "
-                                + Shortage.textOr(cause, "its executor threw " + cause + "; enlarge its queue or pool")));
+                                + Shortage.textOr(
+                                        cause, "its executor threw " + cause + "; enlarge its queue or pool")));
     }
 
     /**

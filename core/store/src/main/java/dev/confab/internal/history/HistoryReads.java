@@ -206,7 +206,9 @@ final class HistoryReads {
                 }
                 int records = parts.size();
                 for (Copy copy : found.labelled()) { // too many files to keep open
-                    Path spool = copy.file() == null ? BackupFile.TEMPORARY : copy.file().resolveSibling(".");
+                    Path spool = copy.file() == null
+                            ? BackupFile.TEMPORARY
+                            : copy.file().resolveSibling(".");
                     parts.spool(LabelSnapshotCopier.read(copy).encode(), spool);
                 }
                 return parts.toBackup(found.present(), found.from(), found.millis(), records);
@@ -217,8 +219,7 @@ final class HistoryReads {
         });
     }
 
-    private record Whole(
-            State present, long from, long millis, List<RecordLocation> records, List<Copy> labelled) {
+    private record Whole(State present, long from, long millis, List<RecordLocation> records, List<Copy> labelled) {
 
         static Whole of(HistoryState historyState) {
             HistoryIndex index = historyState.index();

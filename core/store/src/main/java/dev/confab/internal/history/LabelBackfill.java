@@ -130,8 +130,7 @@ final class LabelBackfill {
                 }
                 ask(peer);
             };
-            var unused =
-                    answer.whenComplete((page, failure) -> later(next, Duration.ZERO));
+            var unused = answer.whenComplete((page, failure) -> later(next, Duration.ZERO));
         }
 
         private void take(List<Place> asked, Optional<LabelPage> answer) {

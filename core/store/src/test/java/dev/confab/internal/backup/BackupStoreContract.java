@@ -100,7 +100,8 @@ abstract class BackupStoreContract {
         store.create(new BackupNames(cluster).marker());
         List<Claim> claims = new ArrayList<>();
         for (int pod = 1; pod <= 2; pod++) {
-            BackupDirectory directory = new BackupDirectory(location, store, cluster, new Random(pod), BackupFile.TEMPORARY);
+            BackupDirectory directory =
+                    new BackupDirectory(location, store, cluster, new Random(pod), BackupFile.TEMPORARY);
             BackupContext context =
                     new BackupContext(PeerId.of("pod"), directory, Clock.systemUTC(), () -> 0, Runnable::run, () -> {});
             claims.add(new Claim(

@@ -24,7 +24,9 @@ final class DirectoryStoreTest extends BackupStoreContract {
                 (proxy, method, arguments) ->
                         method.getName().equals("create") ? true : method.invoke(store, arguments));
 
-        assertThatThrownBy(new BackupDirectory(location, fuse, "shop", new Random(1), BackupFile.TEMPORARY)::requireWritable)
+        assertThatThrownBy(
+                        new BackupDirectory(location, fuse, "shop", new Random(1), BackupFile.TEMPORARY)
+                                ::requireWritable)
                 .hasMessageContaining(location + " has no exclusive create");
         assertThat(Path.of(location.toString())).isEmptyDirectory();
     }

@@ -47,7 +47,8 @@ final class LastBackupTest {
 
     private final CommitHistory cluster = CommitHistory.founded();
     private final MemoryStore store = new MemoryStore();
-    private final History history = History.inMemory(NODE, HistoryOptions.DEFAULT, cluster.state(), (task, delay) -> {});
+    private final History history =
+            History.inMemory(NODE, HistoryOptions.DEFAULT, cluster.state(), (task, delay) -> {});
     private final BackupDirectory directory = open();
     private final BackupContext context = new BackupContext(
             NODE, directory, Clock.fixed(Instant.EPOCH, ZoneOffset.UTC), () -> 0, Runnable::run, () -> {});
@@ -75,7 +76,8 @@ final class LastBackupTest {
 
         assertThat(directory.list().backups())
                 .map(stored -> directory.read(stored.name()))
-                .map(backup -> List.of(backup.labelled().size(), backup.records().size()))
+                .map(backup ->
+                        List.of(backup.labelled().size(), backup.records().size()))
                 .containsExactly(List.of(0, 0), List.of(1, 0), List.of(1, 5));
         assertThat(continuable()).matches(open()::hasHistory);
     }
@@ -141,7 +143,9 @@ final class LastBackupTest {
 
         close(AMPLE);
 
-        assertThat(directory.list().backups()).hasSize(BackupDirectory.BACKUPS_MAX).contains(full);
+        assertThat(directory.list().backups())
+                .hasSize(BackupDirectory.BACKUPS_MAX)
+                .contains(full);
     }
 
     @Test

@@ -60,7 +60,8 @@ final class FrameDecoder extends ByteToMessageDecoder {
         try {
             context.fireExceptionCaught(failure);
         } catch (OutOfMemoryError e) {
-            // If it reached SslHandler, that would release the pooled buffer that it has already passed to this decoder.
+            // If it reached SslHandler, that would release the pooled buffer that it has already passed to this
+            // decoder.
         }
     }
 

@@ -14,7 +14,8 @@ public final class ListeningChannel extends NioServerSocketChannel {
 
     public ListeningChannel(Consumer<Throwable> onFailure) {
         pipeline().addLast(new ChannelInboundHandlerAdapter() {
-            // Netty stops accepting if it cannot set a connection up, and without heap it also loses its timer to resume.
+            // Netty stops accepting if it cannot set a connection up, and without heap it also loses its timer to
+            // resume.
             @Override
             public void channelReadComplete(ChannelHandlerContext context) {
                 config().setAutoRead(true);

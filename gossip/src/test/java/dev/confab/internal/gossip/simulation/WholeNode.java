@@ -48,7 +48,9 @@ final class WholeNode implements GossipListener, NodeLoop {
     /** Its clock is set by now. */
     void open() {
         stepper = new Stepper(
-                List.of(gossip, new Count()), () -> clock(fleet.network().now()), error -> { throw error; });
+                List.of(gossip, new Count()), () -> clock(fleet.network().now()), error -> {
+                    throw error;
+                });
         gossip.open();
     }
 
