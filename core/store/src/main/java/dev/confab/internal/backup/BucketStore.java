@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.confab.internal.replica.DurableFile;
+import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -156,8 +157,8 @@ final class BucketStore implements BackupStore {
             throws IOException {
         bucket.option("sse").ifPresent(request::serverSideEncryption);
         bucket.option("kms-key").ifPresent(request::ssekmsKeyId);
-        request.bucket(bucket.name()).key(key(name)).contentMD5(Md5Utils.md5AsBase64(body.open(true)));
-        var stream = FunctionalUtils.safeSupplier(() -> body.open(true));
+        var stream = FunctionalUtils.safeSupplier(() -> new BufferedInputStream(body.open(true), 1 << 15));
+        request.bucket(bucket.name()).key(key(name)).contentMD5(Md5Utils.md5AsBase64(stream.get()));
         return s3.putObject(
                 request.build(), RequestBody.fromContentProvider(stream::get, body.length, "application/octet-stream"));
     }
@@ -201,7 +202,7 @@ final class BucketStore implements BackupStore {
 
         Body(DurableFile.Content content) throws IOException {
             try {
-                OutputStream out = new BufferedOutputStream(this);
+                OutputStream out = new BufferedOutputStream(this, 1 << 15);
                 content.writeTo(out);
                 out.flush();
             } catch (IOException | RuntimeException | Error e) {
