@@ -25,6 +25,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -89,7 +90,7 @@ final class FaultyProxy implements AutoCloseable {
 
     /** Hands the store the uploads that this fault has held back. */
     void deliverLate(Fault fault) throws IOException {
-        for (Request request : late) {
+        for (Request request : List.copyOf(late)) {
             if (request.head().startsWith("PUT") && request.fault() == fault && late.remove(request)) {
                 forward(request, OutputStream.nullOutputStream());
             }
@@ -185,7 +186,7 @@ final class FaultyProxy implements AutoCloseable {
                 .replaceAll("(?im)^(connection|expect):.*\r\n", "")
                 .replaceFirst("\r\n", "\r\nConnection: close\r\n");
         int port = URI.create(store.environment().get("AWS_ENDPOINT_URL_S3")).getPort();
-        try (Socket upstream = new Socket("127.0.0.1", port)) {
+        try (Socket upstream = new Socket(InetAddress.getLoopbackAddress(), port)) {
             connections.add(upstream);
             upstream.getOutputStream().write(head.getBytes(UTF_8));
             Files.copy(request.body(), upstream.getOutputStream());

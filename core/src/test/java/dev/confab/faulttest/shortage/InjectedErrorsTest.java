@@ -33,6 +33,7 @@ final class InjectedErrorsTest {
     private static final Duration WITH_WRITES = Duration.ofMillis(400);
     private static final Duration AFTER_WRITES = Duration.ofMillis(100);
 
+    @SuppressWarnings("try") // a failure to close must not hide the first one
     @SeededTest(1)
     void shouldWorkInAllPartsAfterErrorsAtRandomAllocations(long seed, @TempDir Path home) throws Exception {
         CheckedCluster cluster = new CheckedCluster(home);

@@ -29,6 +29,7 @@ import software.amazon.awssdk.utils.ThreadFactoryBuilder;
  * The SDK's client, made at the first call because finding a region and credentials may block. Its failures are plain {@link IOException}s
  * without the SDK's messages and causes, which can quote credentials. Thread-safe.
  */
+@SuppressWarnings("ThreadLocalUsage") // each call removes its values
 final class BucketClient {
 
     static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(10);

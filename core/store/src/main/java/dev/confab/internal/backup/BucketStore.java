@@ -243,7 +243,10 @@ final class BucketStore implements BackupStore {
                 InputStream in = Channels.newInputStream(file.position(0));
                 parts.add(isUpload ? ReleasableInputStream.wrap(in).disableClose() : in);
             }
-            pieces.forEach(b -> parts.add(new ByteArrayInputStream(b.array(), b.position(), b.remaining())));
+            for (ByteBuffer piece : pieces) {
+                int start = piece.arrayOffset() + piece.position();
+                parts.add(new ByteArrayInputStream(piece.array(), start, piece.remaining()));
+            }
             return new SequenceInputStream(Collections.enumeration(parts)) {
                 @Override
                 public int read(byte[] bytes, int offset, int count) throws IOException {
