@@ -22,6 +22,10 @@ final class Writer {
     static final String ID_PREFIX = "write-";
 
     private static final long PAUSE_NANOS = 40_000_000L;
+
+    /** Without a limit, a slow machine would still work off the backlog long after the node has healed. */
+    private static final int OPEN_MAX = 6;
+
     private static final Duration LIFETIME = Duration.ofMillis(100);
 
     /** A write whose unique id is both its value and its reason, so the history shows it even if it is sealed. */
@@ -107,7 +111,9 @@ final class Writer {
     private synchronized void step() {
         if (isRunning) {
             var unusedValue = confab.map(PLAIN).get(KEY).orElseThrow();
+if (writes.stream().filter(write -> !write.outcome().isDone()).count() < OPEN_MAX) {
             var unused = ++steps == 3 ? writeEachKind() : put(steps % 2 == 0 ? PLAIN : SEALED);
+}
         }
     }
 }

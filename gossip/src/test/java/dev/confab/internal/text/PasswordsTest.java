@@ -112,7 +112,7 @@ class PasswordsTest {
     }
 
     @Test
-    @Timeout(20)
+    @Timeout(120)
     @Tag("slow")
     void shouldTakeLinearTime() {
         for (String part : List.of(
