@@ -111,9 +111,9 @@ final class Writer {
     private synchronized void step() {
         if (isRunning) {
             var unusedValue = confab.map(PLAIN).get(KEY).orElseThrow();
-if (writes.stream().filter(write -> !write.outcome().isDone()).count() < OPEN_MAX) {
-            var unused = ++steps == 3 ? writeEachKind() : put(steps % 2 == 0 ? PLAIN : SEALED);
-}
+            if (writes.stream().filter(write -> !write.outcome().isDone()).count() < OPEN_MAX) {
+                var unused = ++steps == 3 ? writeEachKind() : put(steps % 2 == 0 ? PLAIN : SEALED);
+            }
         }
     }
 }

@@ -115,25 +115,29 @@ public final class BackupMove {
 
     private void copyIfNewer(Listing ofSource, boolean isContinuable) {
         Optional<Backup> old = ofSource.newest().map(stored -> source.read(stored.name()));
-        run(to, () -> {
-            Listing listing = target.list();
-            target.requireNotRetired(listing);
-            Optional<State> present = listing.newest()
-                    .map(stored -> target.summarize(stored.name()).state());
-            require(
-                    old.isPresent() || present.isPresent(),
-                    "neither place has a backup; wait until the leader has written one");
-            if (old.isPresent()
-                    && present.filter(state -> isAhead(state, old.get().state()))
-                            .isEmpty()) {
-                BackupWriter writer = new BackupWriter(to);
-                State state = old.get().state();
-                long generation = writer.write(state, old::get);
-                if (isContinuable) {
-                    writer.writeHeartbeat(generation, state, Heartbeat.Phase.CONTINUABLE);
+        try {
+            run(to, () -> {
+                Listing listing = target.list();
+                target.requireNotRetired(listing);
+                Optional<State> present = listing.newest()
+                        .map(stored -> target.summarize(stored.name()).state());
+                require(
+                        old.isPresent() || present.isPresent(),
+                        "neither place has a backup; wait until the leader has written one");
+                if (old.isPresent()
+                        && present.filter(state -> isAhead(state, old.get().state()))
+                                .isEmpty()) {
+                    BackupWriter writer = new BackupWriter(to);
+                    State state = old.get().state();
+                    long generation = writer.write(state, old::get);
+                    if (isContinuable) {
+                        writer.writeHeartbeat(generation, state, Heartbeat.Phase.CONTINUABLE);
+                    }
                 }
-            }
-        });
+            });
+        } finally {
+            old.ifPresent(Backup::close);
+        }
     }
 
     /** An equal state is copied too, because the source's heartbeat may record an orderly close. */

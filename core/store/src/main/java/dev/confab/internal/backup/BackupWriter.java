@@ -103,7 +103,12 @@ final class BackupWriter {
     /** Ends the open heartbeats. Returns false if one may still arrive after that wait. */
     boolean stopBeats(long waitNanos) throws InterruptedException {
         isClosed = true;
-        return beating.tryAcquire(waitNanos, TimeUnit.NANOSECONDS) && context.nanos() - settledNanos >= 0;
+        return beating.tryAcquire(waitNanos, TimeUnit.NANOSECONDS) && areBeatsSettled();
+    }
+
+    /** False while a heartbeat that was given up may still arrive. */
+    boolean areBeatsSettled() {
+        return context.nanos() - settledNanos >= 0;
     }
 
     /** The newest backup, if it has reached that state. Does not block. */
@@ -184,7 +189,9 @@ final class BackupWriter {
         try {
             writeHeartbeat(generation, state, Heartbeat.Phase.OPEN);
         } catch (IOException | Error e) {
-            directory.deleteHeartbeat(generation);
+            if (directory.location() instanceof BackupLocation.Directory) { // an upload may still arrive
+                directory.deleteHeartbeat(generation);
+            }
             throw e;
         }
     }

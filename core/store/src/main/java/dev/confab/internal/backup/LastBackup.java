@@ -12,9 +12,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a closing node writes: the values, the history while there is time, and the closed heartbeat. The heartbeat comes last because a
@@ -40,13 +42,14 @@ record LastBackup(
         try {
             AtomicLong found = new AtomicLong();
             hedge(RETRY_NANOS, () -> found.compareAndSet(0, writer.generation(state)));
-            CountDownLatch first = save(found.get());
-            await(first, leftNanos() / 3 * 2);
-            long generation = isLast ? generationToClose(found.get()) : found.get();
-            CountDownLatch rest = first;
-            if (generation != found.get()) {
-                rest = save(generation);
-                await(rest, leftNanos() / 3);
+            long own = found.get();
+            DirectoryJob.Work remainder = saveValues(own);
+            boolean mustMove = isLast && !writer.areBeatsSettled(); // then the history is sent only after the move
+            CountDownLatch rest = mustMove ? null : saveFor(leftNanos() / 3 * 2, remainder);
+            long generation = isLast ? generationToClose(own) : own;
+            if (rest == null || generation != own) {
+                remainder = generation == own ? remainder : saveValues(generation);
+                rest = saveFor(leftNanos() / 3 * (mustMove ? 2 : 1), remainder);
             }
             if (isLast) {
                 var phase = prepareContinuation.getAsBoolean() ? Heartbeat.Phase.CONTINUABLE : Heartbeat.Phase.CLOSED;
@@ -65,22 +68,54 @@ record LastBackup(
         }
     }
 
-    /** Writes the values, and begins to write the history. The latch opens when that has ended. */
-    private CountDownLatch save(long generation) throws InterruptedException {
-        boolean isLarge = history.isOn() && history.backupBytes() > SMALL_HISTORY_BYTES;
+    /** Writes the values, with the history if that is small. Returns the work that remains. */
+    private DirectoryJob.Work saveValues(long generation) throws InterruptedException {
         Optional<StoredBackup> present = writer.current(state).filter(found -> found.generation() == generation);
         // Dated before their commit, the values alone never outrank or replace a full backup by any node.
-        Instant time = isLarge ? state.time().minusSeconds(2) : context.clock().instant();
-        if (present.isEmpty()) {
-            try (Backup backup = isLarge ? Backup.of(state) : source.get()) {
+        Instant ofValues =
+                present.map(StoredBackup::written).orElse(state.time().minusSeconds(2));
+        try (Backup whole = smallBackup()) {
+            if (present.isEmpty()) {
+                Backup backup = whole == null ? Backup.of(state) : whole;
+                Instant time = whole == null ? ofValues : context.clock().instant();
                 hedge(Long.MAX_VALUE, () -> writer.write(generation, state, backup, time));
             }
+            return () -> {
+                if (whole == null
+                        && present.filter(context.directory()::hasHistory).isEmpty()) {
+                    saveHistory(generation, ofValues);
+                }
+            };
         }
-        return optional("back up the history", () -> {
-            if (isLarge && present.filter(context.directory()::hasHistory).isEmpty()) {
-                saveHistory(generation, present.map(StoredBackup::written).orElse(time));
+    }
+
+    /** Null if the history is large or cannot be read now; that must not cost the values. */
+    private @Nullable Backup smallBackup() {
+        try {
+            return history.isOn() && history.backupBytes() > SMALL_HISTORY_BYTES ? null : source.get();
+        } catch (RuntimeException | OutOfMemoryError e) {
+            log.debug("[{}] backs up the values first", context.node(), e);
+            return null;
+        }
+    }
+
+    /** Starts to write the history, and waits for it that long. The latch opens when it has ended. */
+    private CountDownLatch saveFor(long nanos, DirectoryJob.Work work) throws InterruptedException {
+        CountDownLatch ended = optional("back up the history", () -> {
+            while (isBucket() && leftNanos() > 2 * RETRY_NANOS) {
+                if (DirectoryJob.attempt(context, work).isEmpty()) {
+                    return;
+                }
+                LockSupport.parkNanos(RETRY_NANOS);
             }
+            work.run();
         });
+        await(ended, nanos);
+        return ended;
+    }
+
+    private boolean isBucket() {
+        return context.directory().location() instanceof BackupLocation.Bucket;
     }
 
     private void saveHistory(long generation, Instant ofValues) throws IOException {
@@ -112,13 +147,12 @@ record LastBackup(
      * time left: sooner, it would take the bandwidth of an upload that is merely slow. A mount retries by itself.
      */
     private void hedge(long patienceMaxNanos, DirectoryJob.Work work) throws InterruptedException {
-        boolean isBucket = context.directory().location() instanceof BackupLocation.Bucket;
         BlockingQueue<Optional<String>> failures = new LinkedBlockingQueue<>();
         start(work, failures::add);
         for (int running = 1; ; ) {
             long patienceNanos = Math.max(RETRY_NANOS / 4, Math.min(patienceMaxNanos, leftNanos() / 3));
             Optional<String> failure = failures.poll(patienceNanos, TimeUnit.NANOSECONDS);
-            boolean mayRetry = isBucket && leftNanos() > 0;
+            boolean mayRetry = isBucket() && leftNanos() > 0;
             if (failure != null) {
                 if (failure.isEmpty()) {
                     return;

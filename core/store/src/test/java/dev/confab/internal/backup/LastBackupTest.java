@@ -29,7 +29,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +122,45 @@ final class LastBackupTest {
         earlier.join();
 
         assertThat(continuable().revision()).isEqualTo(cluster.state().revision());
+    }
+
+    @Test
+    void shouldSaveTheValuesIfASmallHistoryCannotBeRead() throws IOException {
+        History small = History.inMemory(NODE, HistoryOptions.DEFAULT, cluster.state(), (task, delay) -> {});
+        Supplier<Backup> failing = () -> {
+            throw new OutOfMemoryError("Java heap space");
+        };
+
+        new LastBackup(context, writer, small, failing, cluster.state(), SHORT.toNanos()).write(true, () -> true);
+
+        assertThat(continuable().revision()).isEqualTo(cluster.state().revision());
+    }
+
+    @Test
+    void shouldRetryTheHistory() throws IOException {
+        AtomicInteger attempts = new AtomicInteger();
+        Supplier<Backup> failingOnce = () -> {
+            if (attempts.incrementAndGet() == 1) {
+                throw new OutOfMemoryError("Java heap space");
+            }
+            return history.backup();
+        };
+
+        new LastBackup(context, writer, history, failingOnce, cluster.state(), AMPLE.toNanos()).write(true, () -> true);
+
+        assertThat(continuable()).matches(open()::hasHistory);
+    }
+
+    @Test
+    void shouldSendTheHistoryOnlyOnceAfterAHeartbeatThatMayStillArrive() throws IOException {
+        store.fails = true;
+        assertThatThrownBy(() -> writer.beat(cluster.state())).hasMessage("timed out");
+        store.fails = false;
+
+        close(AMPLE);
+
+        assertThat(continuable().generation()).isEqualTo(2);
+        assertThat(directory.list().backups()).filteredOn(open()::hasHistory).containsExactly(continuable());
     }
 
     @Test
