@@ -203,7 +203,7 @@ public final class RaftLedger implements Ledger {
 
     @Override
     public CompletableFuture<List<Answer>> propose(Caller caller, byte[] items) {
-        if (!isLeader()) {
+        if (!isLeader() || leader().isEmpty()) { // the engine forgets the leader before it changes its role
             return CompletableFuture.failedFuture(new NotLeaderException(leader().orElse(null)));
         }
         proposed.incrementAndGet(); // before the look at the handover, which looks the other way round
