@@ -190,11 +190,12 @@ public final class BackupDirectory implements AutoCloseable {
                 .findFirst();
     }
 
-    StoredBackup write(long generation, Backup backup, Instant now) throws IOException {
+    StoredBackup write(long generation, Backup backup, Instant now, Upload upload) throws IOException {
         long revision = backup.state().revision();
         String name = names.backup(generation, revision, now);
         String writer = HexFormat.of().toHexDigits(random.nextLong()) + "-backup"; // an earlier write may still run
-        store.write(name, names.temporary(generation, revision, writer), out -> BackupFile.write(backup, out));
+        String draft = names.temporary(generation, revision, writer);
+        store.write(name, draft, out -> BackupFile.write(backup, upload.cancellable(out)), upload);
         hasHistory.put(name, !backup.records().isEmpty());
         return new StoredBackup(name, location.file(name), generation, revision, now);
     }

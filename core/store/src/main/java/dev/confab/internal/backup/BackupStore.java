@@ -18,8 +18,13 @@ interface BackupStore extends AutoCloseable {
      * Creates or replaces a file, durably, and whole or not at all.
      *
      * @param draft a name that no other writer uses, for a store that needs a temporary file
+     * @param upload hears of the progress, if the store sends the content only after it has all of it
      */
-    void write(String name, String draft, DurableFile.Content content) throws IOException;
+    void write(String name, String draft, DurableFile.Content content, Upload upload) throws IOException;
+
+    default void write(String name, String draft, DurableFile.Content content) throws IOException {
+        write(name, draft, content, new Upload());
+    }
 
     /** How often a write was sent again. The earlier attempt may still arrive, and replace a later write. Does not block. */
     default long repeatedWrites() {

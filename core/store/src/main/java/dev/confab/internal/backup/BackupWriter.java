@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,8 @@ final class BackupWriter {
     private final BackupContext context;
     private final BackupDirectory directory;
     private final Semaphore beating = new Semaphore(1);
+    private final Upload regular = new Upload();
+    private final AtomicReference<Upload> latest = new AtomicReference<>(regular);
 
     private volatile @Nullable Owned newest;
     private volatile @Nullable Owned lastRead;
@@ -121,7 +124,8 @@ final class BackupWriter {
         long generation = generation(state);
         if (current(state).isEmpty()) {
             try (Backup backup = source.get()) {
-                write(generation, state, backup, context.clock().instant());
+                requireReached(state, backup);
+                write(generation, backup, context.clock().instant(), regular);
             }
         }
         return generation;
@@ -138,14 +142,25 @@ final class BackupWriter {
         takeOver = new HeartbeatWatch(context);
     }
 
-    void write(long generation, State state, Backup backup, Instant time) throws IOException {
-        Lineage lineage = Lineage.of(state);
-        if (!Lineage.of(backup.state()).equals(lineage) || backup.state().revision() < state.revision()) {
+    /** For a closing node. Cancels the upload before it and all regular ones, so that it has the link to itself. Does not block. */
+    Upload nextUpload() {
+        Upload next = new Upload();
+        latest.getAndSet(next).cancel();
+        return next;
+    }
+
+    /** Throws an {@link IllegalStateException} if the backup is behind that state. */
+    static void requireReached(State state, Backup backup) {
+        if (!Lineage.of(backup.state()).equals(Lineage.of(state))
+                || backup.state().revision() < state.revision()) {
             throw new IllegalStateException("the history is at "
                     + backup.state().head() + " but " + state.head() + " is to be backed up; retrying");
         }
-        StoredBackup written = directory.write(generation, backup, time);
-        newest = new Owned(written, lineage);
+    }
+
+    void write(long generation, Backup backup, Instant time, Upload upload) throws IOException {
+        StoredBackup written = directory.write(generation, backup, time, upload);
+        newest = new Owned(written, Lineage.of(backup.state()));
         log.debug("[{}] wrote backup {}", context.node(), written.file());
     }
 

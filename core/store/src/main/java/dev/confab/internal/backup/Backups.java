@@ -281,6 +281,7 @@ public final class Backups implements Steppable {
      */
     public void writeLast(State state, boolean isLast, long untilNanos) {
         isClosing = true;
+        backupJob.reset(); // its upload is about to be cancelled, which is no problem
         Continuation own = continuation;
         DirectoryJob.Work work = () -> {
             awaitHistory(LAST_BACKFILL_MAX);

@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -75,6 +76,9 @@ final class BucketClient {
                     : Objects.requireNonNullElse(e.awsErrorDetails().errorCode(), "");
             throw new IOException(server + " answers " + e.statusCode() + (code.matches("\\w{1,64}") ? " " + code : "")
                     + "; " + advice(e.statusCode()));
+        } catch (CancellationException e) {
+            Optional.ofNullable(connection.get()).ifPresent(HttpURLConnection::disconnect);
+            throw e;
         } catch (RuntimeException e) {
             String advice = e.getCause() instanceof SSLHandshakeException
                     ? "check the host name; add a private certificate authority to a copy of Java's cacerts with keytool -importcert,"
@@ -86,12 +90,15 @@ final class BucketClient {
         }
     }
 
+    /** Whether this thread has a connection. The SDK reads a body for its checksums before that. */
+    boolean isSending() {
+        return connection.get() != null;
+    }
+
     /** Restarts the timeout of this thread's upload. Sockets have none for sending, so a timer disconnects them. */
     void onProgress() {
         Optional.ofNullable(abort.get()).ifPresent(pending -> pending.cancel(false));
-        if (connection.get() != null) { // the body is also read for checksums, before there is one
-            abort.set(timer.schedule(connection.get()::disconnect, SOCKET_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
-        }
+        abort.set(timer.schedule(connection.get()::disconnect, SOCKET_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     }
 
     private void endAttempt() {

@@ -98,7 +98,7 @@ final class BucketStore implements BackupStore {
                         throw new IOException("the download of " + name + " broke off; check the network");
                     }
                 });
-                return body.open(false);
+                return body.open(null);
             } catch (NoSuchKeyException e) {
                 throw new NoSuchFileException(bucket.file(name));
             }
@@ -106,10 +106,10 @@ final class BucketStore implements BackupStore {
     }
 
     @Override
-    public void write(String name, String draft, DurableFile.Content content) throws IOException {
+    public void write(String name, String draft, DurableFile.Content content, Upload upload) throws IOException {
         Body body = new Body(content);
         try {
-            client.call(s3 -> put(s3, PutObjectRequest.builder(), name, body));
+            client.call(s3 -> put(s3, PutObjectRequest.builder().key(key(name)), body, upload));
         } finally {
             body.release();
         }
@@ -128,7 +128,7 @@ final class BucketStore implements BackupStore {
             for (int attempt = 1; ; attempt++) {
                 try {
                     var request = PutObjectRequest.builder().ifNoneMatch("*").metadata(Map.of(CREATOR, creator));
-                    put(s3, request, name, new Body(out -> {}));
+                    put(s3, request.key(key(name)), new Body(out -> {}), new Upload());
                     return true;
                 } catch (S3Exception e) {
                     if (e.statusCode() == 412) {
@@ -153,12 +153,12 @@ final class BucketStore implements BackupStore {
     }
 
     /** Every store checks Content-MD5, and a bucket with Object Lock demands a checksum. */
-    private PutObjectResponse put(S3Client s3, PutObjectRequest.Builder request, String name, Body body)
+    private PutObjectResponse put(S3Client s3, PutObjectRequest.Builder request, Body body, Upload upload)
             throws IOException {
         bucket.option("sse").ifPresent(request::serverSideEncryption);
         bucket.option("kms-key").ifPresent(request::ssekmsKeyId);
-        var stream = FunctionalUtils.safeSupplier(() -> new BufferedInputStream(body.open(true), 1 << 15));
-        request.bucket(bucket.name()).key(key(name)).contentMD5(Md5Utils.md5AsBase64(stream.get()));
+        var stream = FunctionalUtils.safeSupplier(() -> new BufferedInputStream(body.open(upload), 1 << 15));
+        request.bucket(bucket.name()).contentMD5(Md5Utils.md5AsBase64(stream.get()));
         return s3.putObject(
                 request.build(), RequestBody.fromContentProvider(stream::get, body.length, "application/octet-stream"));
     }
@@ -236,22 +236,29 @@ final class BucketStore implements BackupStore {
             }
         }
 
-        /** Reads from the start, which invalidates earlier streams. An upload is read again, a download only once. */
-        InputStream open(boolean isUpload) throws IOException {
+        /** Reads from the start, which invalidates earlier streams. An upload is read again; a download, which has none, only once. */
+        InputStream open(@Nullable Upload upload) throws IOException {
             List<InputStream> parts = new ArrayList<>();
             if (file != null) {
                 InputStream in = Channels.newInputStream(file.position(0));
-                parts.add(isUpload ? ReleasableInputStream.wrap(in).disableClose() : in);
+                parts.add(upload != null ? ReleasableInputStream.wrap(in).disableClose() : in);
             }
             for (ByteBuffer piece : pieces) {
                 int start = piece.arrayOffset() + piece.position();
                 parts.add(new ByteArrayInputStream(piece.array(), start, piece.remaining()));
             }
             return new SequenceInputStream(Collections.enumeration(parts)) {
+                private double position;
+
                 @Override
                 public int read(byte[] bytes, int offset, int count) throws IOException {
-                    client.onProgress();
-                    return super.read(bytes, offset, count);
+                    int read = super.read(bytes, offset, count);
+                    position += Math.max(read, 0);
+                    if (upload != null && client.isSending()) {
+                        client.onProgress();
+                        upload.onSent(position / Math.max(length, 1));
+                    }
+                    return read;
                 }
             };
         }

@@ -37,7 +37,7 @@ record DirectoryStore(Path path) implements BackupStore {
     }
 
     @Override
-    public void write(String name, String draft, DurableFile.Content content) throws IOException {
+    public void write(String name, String draft, DurableFile.Content content, Upload upload) throws IOException {
         DurableFile.replaceThrough(path.resolve(draft), path.resolve(name), content);
     }
 

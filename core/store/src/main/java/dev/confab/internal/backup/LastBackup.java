@@ -11,6 +11,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -36,12 +37,20 @@ record LastBackup(
     private static final Log log = Log.of(LastBackup.class);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int ATTEMPTS_AT_ONCE_MAX = 16;
+    private static final int CHECKS_PER_PATIENCE = 8;
+
+    private interface Attempt {
+        void run(Upload upload) throws IOException;
+    }
+
+    private record Ended(Upload upload, Optional<String> failure) {}
 
     /** Blocks. Throws an {@link IllegalStateException} if the values or the heartbeat cannot be written. */
     void write(boolean isLast, BooleanSupplier prepareContinuation) {
         try {
+            writer.nextUpload();
             AtomicLong found = new AtomicLong();
-            hedge(RETRY_NANOS, () -> found.compareAndSet(0, writer.generation(state)));
+            hedge(() -> found.compareAndSet(0, writer.generation(state)));
             long own = found.get();
             DirectoryJob.Work remainder = saveValues(own);
             boolean mustMove = isLast && !writer.areBeatsSettled(); // then the history is sent only after the move
@@ -53,7 +62,7 @@ record LastBackup(
             }
             if (isLast) {
                 var phase = prepareContinuation.getAsBoolean() ? Heartbeat.Phase.CONTINUABLE : Heartbeat.Phase.CLOSED;
-                hedge(RETRY_NANOS, () -> writer.writeHeartbeat(generation, state, phase));
+                hedge(() -> writer.writeHeartbeat(generation, state, phase));
                 String done = "[{}] is the last voter; revision={} is backed up in {}";
                 log.info(done, context.node(), state.revision(), context.directory());
             }
@@ -78,12 +87,14 @@ record LastBackup(
             if (present.isEmpty()) {
                 Backup backup = whole == null ? Backup.of(state) : whole;
                 Instant time = whole == null ? ofValues : context.clock().instant();
-                hedge(Long.MAX_VALUE, () -> writer.write(generation, state, backup, time));
+                hedge(Long.MAX_VALUE, writer::nextUpload, upload -> writer.write(generation, backup, time, upload));
             }
+            Upload upload = writer.nextUpload();
             return () -> {
                 if (whole == null
+                        && !upload.isCancelled()
                         && present.filter(context.directory()::hasHistory).isEmpty()) {
-                    saveHistory(generation, ofValues);
+                    saveHistory(generation, ofValues, upload);
                 }
             };
         }
@@ -92,10 +103,21 @@ record LastBackup(
     /** Null if the history is large or cannot be read now; that must not cost the values. */
     private @Nullable Backup smallBackup() {
         try {
-            return history.isOn() && history.backupBytes() > SMALL_HISTORY_BYTES ? null : source.get();
+            return history.isOn() && history.backupBytes() > SMALL_HISTORY_BYTES ? null : fullBackup();
         } catch (RuntimeException | OutOfMemoryError e) {
             log.debug("[{}] backs up the values first", context.node(), e);
             return null;
+        }
+    }
+
+    private Backup fullBackup() {
+        Backup backup = source.get();
+        try {
+            BackupWriter.requireReached(state, backup);
+            return backup;
+        } catch (IllegalStateException e) {
+            backup.close();
+            throw e;
         }
     }
 
@@ -118,15 +140,15 @@ record LastBackup(
         return context.directory().location() instanceof BackupLocation.Bucket;
     }
 
-    private void saveHistory(long generation, Instant ofValues) throws IOException {
-        try (Backup full = source.get()) {
+    private void saveHistory(long generation, Instant ofValues, Upload upload) throws IOException {
+        try (Backup full = fullBackup()) {
             if (!full.labelled().isEmpty()) {
-                writer.write(generation, state, Backup.of(full.state(), full.labelled()), ofValues.plusSeconds(1));
+                writer.write(generation, Backup.of(full.state(), full.labelled()), ofValues.plusSeconds(1), upload);
             }
             if (!full.records().isEmpty()) {
                 Instant now = context.clock().instant();
                 Instant earliest = ofValues.plusSeconds(2);
-                writer.write(generation, state, full, now.isAfter(earliest) ? now : earliest);
+                writer.write(generation, full, now.isAfter(earliest) ? now : earliest, upload);
             }
         }
     }
@@ -135,38 +157,68 @@ record LastBackup(
     private long generationToClose(long own) throws InterruptedException {
         AtomicLong generation = new AtomicLong(own);
         if (!writer.stopBeats(Math.min(RETRY_NANOS, leftNanos() / 3))) {
-            hedge(
-                    RETRY_NANOS,
-                    () -> generation.compareAndSet(own, context.directory().createHeartbeat(own + 1) ? own + 1 : own));
+            hedge(() -> generation.compareAndSet(own, context.directory().createHeartbeat(own + 1) ? own + 1 : own));
         }
         return generation.get();
     }
 
+    /** For requests that are too small to compete for the link. */
+    private void hedge(DirectoryJob.Work request) throws InterruptedException {
+        hedge(RETRY_NANOS, Upload::new, upload -> request.run());
+    }
+
     /**
-     * Returns once an attempt has succeeded. For a bucket, another begins after a failure, or beside a silent one after a third of the
-     * time left: sooner, it would take the bandwidth of an upload that is merely slow. A mount retries by itself.
+     * Returns once an attempt has succeeded. For a bucket, another begins after a failure, or if the last one has been silent or too slow
+     * for a third of the time left. A mount retries by itself.
      */
-    private void hedge(long patienceMaxNanos, DirectoryJob.Work work) throws InterruptedException {
-        BlockingQueue<Optional<String>> failures = new LinkedBlockingQueue<>();
-        start(work, failures::add);
-        for (int running = 1; ; ) {
+    private void hedge(long patienceMaxNanos, Supplier<Upload> uploads, Attempt attempt) throws InterruptedException {
+        BlockingQueue<Ended> ends = new LinkedBlockingQueue<>();
+        AtomicInteger running = new AtomicInteger();
+        while (true) {
+            Upload upload = uploads.get();
+            running.incrementAndGet();
+            start(() -> attempt.run(upload), failure -> {
+                running.decrementAndGet();
+                ends.add(new Ended(upload, failure));
+            });
             long patienceNanos = Math.max(RETRY_NANOS / 4, Math.min(patienceMaxNanos, leftNanos() / 3));
-            Optional<String> failure = failures.poll(patienceNanos, TimeUnit.NANOSECONDS);
-            boolean mayRetry = isBucket() && leftNanos() > 0;
-            if (failure != null) {
-                if (failure.isEmpty()) {
-                    return;
-                } else if (--running == 0 && !mayRetry) {
-                    throw new IllegalStateException(failure.get());
-                }
-                log.warn("[{}] could not write its last backup yet: {}", context.node(), failure.get());
-                TimeUnit.NANOSECONDS.sleep(Math.min(RETRY_NANOS, patienceNanos));
+            Ended ended = awaitEnd(ends, upload, patienceNanos, () -> running.get() < ATTEMPTS_AT_ONCE_MAX);
+            if (ended == null) {
+                continue;
+            } else if (ended.failure().isEmpty()) {
+                return;
+            } else if (!mayRetry()) {
+                throw new IllegalStateException(ended.failure().get());
             }
-            if (mayRetry && running < ATTEMPTS_AT_ONCE_MAX) {
-                start(work, failures::add);
-                running++;
+            log.warn(
+                    "[{}] could not write its last backup yet: {}",
+                    context.node(),
+                    ended.failure().get());
+            TimeUnit.NANOSECONDS.sleep(Math.min(RETRY_NANOS, patienceNanos));
+        }
+    }
+
+    /** Returns the first success, or failure of an attempt that was not cancelled; null if another should begin. */
+    private @Nullable Ended awaitEnd(
+            BlockingQueue<Ended> ends, Upload last, long patienceNanos, BooleanSupplier hasRoom)
+            throws InterruptedException {
+        long stepNanos = patienceNanos / CHECKS_PER_PATIENCE;
+        while (true) {
+            Ended ended = ends.poll(stepNanos, TimeUnit.NANOSECONDS);
+            if (ended == null) {
+                if (!last.isOnTimeAfter(stepNanos, patienceNanos, leftNanos())
+                        && mayRetry()
+                        && hasRoom.getAsBoolean()) {
+                    return null;
+                }
+            } else if (ended.failure().isEmpty() || !ended.upload().isCancelled()) {
+                return ended;
             }
         }
+    }
+
+    private boolean mayRetry() {
+        return isBucket() && leftNanos() > 0;
     }
 
     private CountDownLatch optional(String what, DirectoryJob.Work work) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.internal.replica.DurableFile;
 import dev.confab.testing.FakeS3;
 import dev.confab.testing.Sleep;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -33,6 +35,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 final class BucketConnectionsTest {
@@ -91,6 +95,30 @@ final class BucketConnectionsTest {
                 .allSatisfy(result -> assertThat(result).succeedsWithin(Duration.ZERO));
         await().until(() -> Thread.getAllStackTraces().keySet().stream()
                 .noneMatch(thread -> thread.getName().startsWith("confab-upload")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReportProgressAndDisconnectWhenCancelled(boolean hasTls) throws Exception {
+        System.setProperty("javax.net.ssl.trustStore", home.resolve("keys").toString());
+        System.setProperty("javax.net.ssl.trustStorePassword", PASSWORD);
+        Upload progress = new Upload();
+        try (ServerSocket server = hasTls ? listen("TLSv1.3") : listen(ServerSocketFactory.getDefault())) {
+            Future<Void> upload = upload(server, MIBS, progress);
+            try (Socket socket = server.accept()) {
+                readHeaders(socket);
+                socket.getInputStream().skipNBytes(MIBS / 4 * MIB);
+                assertThat(progress.isOnTimeAfter(1, 1, 4))
+                        .as("a quarter is sent")
+                        .isTrue();
+
+                progress.cancel();
+
+                assertThatThrownBy(() -> socket.getInputStream().skipNBytes(MIBS / 4 * 3 * MIB))
+                        .isInstanceOf(IOException.class);
+                assertThatThrownBy(upload::get).hasCauseInstanceOf(CancellationException.class);
+            }
+        }
     }
 
     @Test
@@ -152,16 +180,21 @@ final class BucketConnectionsTest {
     }
 
     private Future<Void> upload(ServerSocket server, int mibs) {
+        return upload(server, mibs, new Upload());
+    }
+
+    private Future<Void> upload(ServerSocket server, int mibs, Upload progress) {
         String endpoint =
                 (server instanceof SSLServerSocket ? "https" : "http") + "://localhost:" + server.getLocalPort();
         var bucket = (BackupLocation.Bucket) BackupLocation.parse("s3://acme?endpoint=" + endpoint);
         return threads.submit(() -> {
             try (BucketStore store = new BucketStore(bucket, new Random(1), home)) {
-                store.write("a", "", out -> {
+                DurableFile.Content zeros = out -> {
                     for (int i = 0; i < mibs; i++) {
                         out.write(new byte[MIB]);
                     }
-                });
+                };
+                store.write("a", "", zeros, progress);
             }
             return null;
         });

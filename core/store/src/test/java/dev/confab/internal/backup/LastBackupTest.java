@@ -14,6 +14,7 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.testing.CommitHistory;
 import dev.confab.testing.LogCapture;
+import dev.confab.testing.Sleep;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,11 +30,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,6 +128,63 @@ final class LastBackupTest {
     }
 
     @Test
+    void shouldTakeTheLinkFromAnEarlierUpload() throws Exception {
+        CompletableFuture<Upload> earlier = new CompletableFuture<>();
+        List<Boolean> hadTheLinkAlone = new CopyOnWriteArrayList<>();
+        store.link = (bytes, upload) -> {
+            if (earlier.complete(upload)) {
+                store.released.join();
+            }
+            hadTheLinkAlone.add(earlier.join().isCancelled());
+        };
+        State before = cluster.state();
+        new Thread(() -> DirectoryJob.attempt(context, () -> writer.write(before, history::backup))).start();
+        earlier.get();
+        put("app", "last");
+
+        close(AMPLE);
+
+        assertThat(hadTheLinkAlone).containsExactly(true, true);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldNotRepeatAnUploadOfTheValuesThatIsSlowButOnTime() {
+        AtomicInteger attempts = new AtomicInteger();
+        store.link = (bytes, upload) -> {
+            if (bytes < LastBackup.SMALL_HISTORY_BYTES) {
+                attempts.incrementAndGet();
+                for (int piece = 1; piece <= 20; piece++) {
+                    upload.onSent(piece / 20.0);
+                    Sleep.atLeast(Duration.ofMillis(100));
+                }
+            }
+        };
+
+        close(Duration.ofMillis(4_500)); // a third of it is less than the upload takes
+
+        assertThat(attempts).hasValue(1);
+    }
+
+    @Test
+    void shouldReplaceAnUploadOfTheValuesThatWouldComeTooLate() throws IOException {
+        CompletableFuture<Upload> crawling = new CompletableFuture<>();
+        store.link = (bytes, upload) -> {
+            if (crawling.complete(upload)) {
+                for (int piece = 1; piece < 100_000; piece++) {
+                    upload.onSent(piece / 100_000.0);
+                    Sleep.atLeast(Duration.ofMillis(10));
+                }
+            }
+        };
+
+        close(SHORT);
+
+        assertThat(crawling.join().isCancelled()).isTrue();
+        assertThat(continuable().revision()).isEqualTo(cluster.state().revision());
+    }
+
+    @Test
     void shouldSaveTheValuesIfASmallHistoryCannotBeRead() throws IOException {
         History small = History.inMemory(NODE, HistoryOptions.DEFAULT, cluster.state(), (task, delay) -> {});
         Supplier<Backup> failing = () -> {
@@ -165,7 +225,7 @@ final class LastBackupTest {
 
     @Test
     void shouldAddTheHistoryToTheValuesOfAnotherNode() throws IOException {
-        open().write(1, Backup.of(cluster.state()), Instant.EPOCH.plusSeconds(100));
+        writeAsAnother(1, Backup.of(cluster.state()), Instant.EPOCH.plusSeconds(100));
 
         close(AMPLE);
 
@@ -174,10 +234,10 @@ final class LastBackupTest {
 
     @Test
     void shouldPruneOnlyAfterAFullBackupAndSpareThatOfTheGenerationBefore() throws IOException {
-        StoredBackup full = open().write(1, history.backup(), Instant.EPOCH);
+        StoredBackup full = writeAsAnother(1, history.backup(), Instant.EPOCH);
         for (int i = 0; i < 12; i++) {
             put("app", "v" + i);
-            open().write(i < 2 ? 1 : 2, Backup.of(cluster.state()), Instant.EPOCH.plusSeconds(100L * i));
+            writeAsAnother(i < 2 ? 1 : 2, Backup.of(cluster.state()), Instant.EPOCH.plusSeconds(100L * i));
         }
         writer.prune(writer.generation(cluster.state()), cluster.state(), history);
         assertThat(directory.list().backups()).hasSize(13);
@@ -191,10 +251,10 @@ final class LastBackupTest {
 
     @Test
     void shouldNameTheLastFullBackupToASuccessorWithoutHistory() throws IOException {
-        StoredBackup full = open().write(1, history.backup(), Instant.EPOCH);
+        StoredBackup full = writeAsAnother(1, history.backup(), Instant.EPOCH);
         put("app", "last");
         BackupReader reader = new BackupReader(directory);
-        reader.read(open().write(1, Backup.of(cluster.state()), Instant.EPOCH));
+        reader.read(writeAsAnother(1, Backup.of(cluster.state()), Instant.EPOCH));
 
         try (LogCapture log = new LogCapture()) {
             reader.reportMissingHistory(context, reader.take().orElseThrow());
@@ -219,6 +279,10 @@ final class LastBackupTest {
                 BackupLocation.parse("s3://acme/confab"), store, "shop", new Random(1), BackupFile.TEMPORARY);
     }
 
+    private StoredBackup writeAsAnother(long generation, Backup backup, Instant time) throws IOException {
+        return open().write(generation, backup, time, new Upload());
+    }
+
     private void put(String namespace, String value) {
         State before = cluster.state();
         cluster.update(new Operation.Put(namespace, "key", value));
@@ -234,18 +298,23 @@ final class LastBackupTest {
         return new HeartbeatWatch(context).read().continuable().orElseThrow();
     }
 
+    private interface Link {
+        void send(int bytes, Upload upload);
+    }
+
     private static final class MemoryStore implements BackupStore {
 
         final Map<String, byte[]> files = new ConcurrentHashMap<>();
         final CompletableFuture<Void> hanging = new CompletableFuture<>();
         final CompletableFuture<Void> released = new CompletableFuture<>();
         volatile boolean fails;
+        volatile Link link = (bytes, upload) -> {};
 
         /** The first upload with such a name and size hangs. */
         volatile BiPredicate<String, Integer> hangs = (name, bytes) -> false;
 
         @Override
-        public void write(String name, String draft, DurableFile.Content content) throws IOException {
+        public void write(String name, String draft, DurableFile.Content content, Upload upload) throws IOException {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             content.writeTo(out);
             if (fails) {
@@ -253,6 +322,9 @@ final class LastBackupTest {
             }
             if (hangs.test(name, out.size()) && hanging.complete(null)) {
                 released.join();
+            }
+            if (name.endsWith(".backup")) {
+                link.send(out.size(), upload);
             }
             files.put(name, out.toByteArray());
         }
