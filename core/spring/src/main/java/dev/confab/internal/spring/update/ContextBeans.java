@@ -123,8 +123,11 @@ final class ContextBeans {
         if (earlier != null || bean == null) {
             return earlier != null ? earlier : done;
         }
-        done = allOf(reads.sourcesOf(name, properties).stream().map(other -> update(other, changed, begun)))
-                .thenCompose(sources -> allOf(bean.updates().stream().map(runner -> runner.begin(changed))));
+        CompletableFuture<Void> sources =
+                allOf(reads.sourcesOf(name, properties).stream().map(other -> update(other, changed, begun)));
+        done = bean.updates().isEmpty()
+                ? sources
+                : allOf(bean.updates().stream().map(runner -> runner.beginAfter(sources, changed)));
         begun.put(name, done);
         return done;
     }

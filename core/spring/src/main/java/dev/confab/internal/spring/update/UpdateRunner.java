@@ -79,12 +79,32 @@ public final class UpdateRunner {
         return update.returned();
     }
 
+    /** As {@link #begin}, once that future has completed. A task begins it, because a future would swallow a shortage. */
+    CompletableFuture<Void> beginAfter(CompletableFuture<Void> sources, ChangedProperties changed) {
+        if (sources.isDone()) {
+            return sources.thenCompose(done -> begin(changed));
+        }
+        CompletableFuture<Void> returned = new CompletableFuture<>();
+        CoalescingTask beginning = new CoalescingTask(
+                changes.retrying(step -> newThread(step).start()),
+                null,
+                () -> begin(changed).thenRun(() -> returned.complete(null)),
+                returned::completeExceptionally);
+        sources.whenComplete((done, failure) -> beginning.runHere());
+        return returned;
+    }
+
     private void startThread(Runnable step) {
+        Thread thread = newThread(step);
+        started = thread;
+        thread.start();
+    }
+
+    private Thread newThread(Runnable step) {
         Thread thread = new Thread(step, "confab-update " + target);
         thread.setDaemon(true);
         thread.setContextClassLoader(loader);
-        started = thread;
-        thread.start();
+        return thread;
     }
 
     /** The target is gone, and so is what it rejected. */

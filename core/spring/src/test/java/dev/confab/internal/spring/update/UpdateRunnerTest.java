@@ -3,12 +3,20 @@ package dev.confab.internal.spring.update;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.internal.concurrent.CallbackThreads;
 import dev.confab.internal.spring.source.ChangedProperties;
 import dev.confab.internal.spring.source.NoChanges;
+import dev.confab.internal.spring.source.PropertyChanges;
+import dev.confab.internal.supervision.Supervisor;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -67,6 +75,59 @@ final class UpdateRunnerTest {
         runner.update(changed("b"));
 
         await().untilAsserted(() -> assertThat(updates).containsExactly("a", "b"));
+    }
+
+    @Test
+    void shouldBeginAgainIfTheHeapIsFullWhenASlowSourceReturns() {
+        AtomicInteger checks = new AtomicInteger();
+        Updatable target = new Updatable() {
+            @Override
+            public boolean isTouchedBy(ChangedProperties changed) {
+                if (checks.incrementAndGet() == 1) {
+                    throw new OutOfMemoryError("Java heap space");
+                }
+                return true;
+            }
+
+            @Override
+            public boolean update(ChangedProperties changed) {
+                return updates.add(changed.toString());
+            }
+        };
+        CompletableFuture<Void> source = new CompletableFuture<>();
+        CompletableFuture<Void> returned =
+                new UpdateRunner(target, new RetryingChanges(), null).beginAfter(source, changed("a"));
+
+        source.complete(null);
+
+        assertThat(returned).succeedsWithin(Duration.ofSeconds(20));
+        assertThat(updates).containsExactly("a");
+    }
+
+    private static final class RetryingChanges implements PropertyChanges {
+
+        private final CallbackThreads threads = new CallbackThreads(
+                "n",
+                (delay, task) -> CompletableFuture.delayedExecutor(delay, TimeUnit.NANOSECONDS)
+                        .execute(task),
+                System::nanoTime,
+                new Supervisor("n", System::nanoTime));
+
+        @Override
+        public void listen(Consumer<Set<String>> listener) {}
+
+        @Override
+        public void atOneRevision(Runnable action) {
+            action.run();
+        }
+
+        @Override
+        public void onUpdate(CompletableFuture<Void> done) {}
+
+        @Override
+        public Executor retrying(Executor executor) {
+            return threads.retrying(executor);
+        }
     }
 
     private static UpdateRunner runner(Consumer<ChangedProperties> code) {
