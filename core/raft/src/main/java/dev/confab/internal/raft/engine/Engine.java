@@ -67,6 +67,7 @@ public final class Engine {
     private final MissingLeader missingLeader;
     private final Runnable unsubscribe;
     private final boolean hasLostTheVoters;
+    private final CompactionWatch compactionWatch = new CompactionWatch();
     private int ticksUnapplied; // confined to the engine's thread
     private long lastApplied;
 
@@ -285,6 +286,15 @@ public final class Engine {
         quorumContact.onTick();
         host.onTick();
         requireApplying();
+        requireCompacting();
+    }
+
+    private void requireCompacting() {
+        long first = journal.firstIndex();
+        long compactable = journal.getCompactableIndex(Math.max(first, context.getLastApplied()));
+        if (compactionWatch.isStuck(first, compactable, System.nanoTime())) {
+            throw new AssertionError("the engine has stopped compacting its log at entry " + first);
+        }
     }
 
     /** A leader queues entries for applying within futures of its own. If one swallows an {@code Error}, none is applied any more. */

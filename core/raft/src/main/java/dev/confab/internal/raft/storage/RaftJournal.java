@@ -31,7 +31,7 @@ public final class RaftJournal extends RaftLog {
         this.disk = disk;
     }
 
-    long firstIndex() {
+    public long firstIndex() {
         return journal.firstIndex();
     }
 
