@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /** Stores a {@link ClosedEpoch} as one line of text. It names the directory's nonce, so a recovery, which draws a new one, voids it. Thread-safe. */
 public final class ClosedFile {
 
-    private static final String FILE = "closed";
+    static final String FILE = "closed";
     private static final Pattern LINE =
             Pattern.compile("nonce ([0-9a-f]{1,16}) cluster (\\S+) head (\\S+) next ([0-9a-f]{1,16})\n");
     private static final int BYTES_MAX = 256;

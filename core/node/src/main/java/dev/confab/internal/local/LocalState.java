@@ -8,6 +8,7 @@ import dev.confab.internal.journal.RealDisk;
 import dev.confab.internal.raft.RaftLedger;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
+import dev.confab.internal.raft.storage.ConfigurationFile;
 import dev.confab.internal.replica.DelayedExecutor;
 import dev.confab.internal.replica.DiskCopy;
 import dev.confab.internal.replica.Replica;
@@ -43,7 +44,8 @@ public final class LocalState {
     private final History history;
     private final StableView view;
     private final DelayedExecutor disk;
-    private List<Path> missing = List.of(); // confined to the disk's thread
+    private List<Path> missing = List.of(); // this and the next are confined to the disk's thread
+    private @Nullable Path seenVoters;
     private volatile Optional<String> deletion = Optional.empty();
 
     /**
@@ -98,7 +100,11 @@ public final class LocalState {
         List<Path> needed = new ArrayList<>(List.of(place.path().resolve(IdentityFile.NAME)));
         if (place.identity().hasLedger() && !place.hasLostItsLedger()) {
             needed.addAll(JournalFormats.neededFiles(place.ledger()));
+            needed.addAll(votersFile(place.ledger()));
+        } else {
+            seenVoters = null;
         }
+        place.closedFile().get().ifPresent(closed -> needed.add(place.path().resolve(ClosedFile.FILE)));
         String advice = needed.stream().noneMatch(Files::notExists)
                 ? "restart this node"
                 : "run `confab backup`, stop this node, empty the directory and start it as a new node; if no majority"
@@ -118,6 +124,16 @@ public final class LocalState {
                         + " systemd-tmpfiles out of the data directory, then " + advice);
         missing = needed;
         disk.run(() -> checkFiles(place), FILE_CHECK_INTERVAL);
+    }
+
+    /** A new member has no list of the voters yet, and either copy of it is enough. */
+    private List<Path> votersFile(Path ledger) {
+        Path file = ledger.resolve(ConfigurationFile.NAME);
+        if (Files.exists(file) || Files.exists(ledger.resolve(ConfigurationFile.COPY))) {
+            seenVoters = file;
+            return List.of();
+        }
+        return file.equals(seenVoters) ? List.of(file) : List.of();
     }
 
     /** Where the history of that directory's node lies. */

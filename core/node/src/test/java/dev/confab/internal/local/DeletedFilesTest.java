@@ -1,15 +1,19 @@
 package dev.confab.internal.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
+import dev.confab.ConfigMap;
 import dev.confab.history.HistoryOptions;
+import dev.confab.internal.backup.ClosedEpoch;
 import dev.confab.internal.node.LocalStates;
 import dev.confab.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +55,47 @@ final class DeletedFilesTest {
             cluster.stop(0);
             assertWellAfterStart(cluster);
         }
+    }
+
+    @Test
+    void shouldMissTheListOfVotersOnlyWithoutBothCopies() throws IOException {
+        try (TestCluster cluster = TestCluster.of(home, 1).startAll()) {
+            Files.delete(cluster.directory(0).resolve("ledger/configuration.copy"));
+
+            assertThat(problemAfterDeleting(cluster, "ledger/configuration")).contains("confab backup");
+        }
+    }
+
+    @Test
+    void shouldMissTheFileOfALabel() throws IOException {
+        try (TestCluster cluster = TestCluster.of(home, 1).startAll()) {
+            ConfigMap shop = cluster.node(0).map("shop");
+            shop.label("good", shop.put("key", "first").join().revision()).join();
+            Path label = await().atMost(TestCluster.PATIENCE)
+                    .until(() -> labelFile(cluster.node(0)), Optional::isPresent)
+                    .orElseThrow();
+
+            assertThat(problemAfterDeleting(cluster, "history/" + label.getFileName()))
+                    .endsWith("restart this node");
+        }
+    }
+
+    @Test
+    void shouldMissTheFileOfAClosedEpoch() throws IOException {
+        try (TestCluster cluster = TestCluster.of(home, 1).startAll()) {
+            Confab node = cluster.node(0);
+            LocalStates.of(node).directory().closedFile().write(new ClosedEpoch(new UUID(1, 2), node.head(), 3), 4);
+
+            assertThat(problemAfterDeleting(cluster, "closed")).contains("confab backup");
+        }
+    }
+
+    private static Optional<Path> labelFile(Confab node) {
+        LocalState local = LocalStates.of(node);
+        local.flush();
+        return local.history().files().stream()
+                .filter(file -> file.toString().endsWith(".label"))
+                .findAny();
     }
 
     @Test
