@@ -14,8 +14,8 @@ public final class Poller {
 
     private Poller() {}
 
-    /** Pauses and runs the task in turn until the thread is interrupted. Logs the first of the failures in a row. */
-    public static void repeat(Supplier<Duration> pause, Runnable task) {
+    /** Pauses and runs the task in turn until the thread is interrupted. Logs the first of the failures in a row, and reports each {@code Error}. */
+    public static void repeat(Vitals vitals, Supplier<Duration> pause, Runnable task) {
         Throwable unlogged = null;
         boolean isFailing = false;
         while (true) {
@@ -32,6 +32,7 @@ public final class Poller {
             } catch (RuntimeException | Error e) {
                 unlogged = isFailing ? unlogged : e;
                 isFailing = true;
+                vitals.failedIfError(e);
             }
         }
     }

@@ -75,6 +75,13 @@ public final class Vitals {
         }
     }
 
+    /** As {@link #failed}, for a thread that deals with exceptions itself. */
+    public void failedIfError(Throwable failure) {
+        if (errorIn(failure) != null) {
+            failed(failure);
+        }
+    }
+
     /** As {@link CompletableFuture#whenComplete}, but what the action throws is reported, not swallowed. */
     public <T> void whenComplete(CompletableFuture<T> future, BiConsumer<@Nullable T, @Nullable Throwable> action) {
         var unused = future.whenComplete((result, failure) -> {

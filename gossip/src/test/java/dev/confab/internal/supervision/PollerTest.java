@@ -9,10 +9,11 @@ import org.junit.jupiter.api.Test;
 final class PollerTest {
 
     @Test
-    void shouldRepeatAfterErrorsUntilInterrupted() {
+    void shouldReportErrorsAndRepeatUntilInterrupted() {
         AtomicInteger runs = new AtomicInteger();
+        Supervisor supervisor = new Supervisor("n", () -> 0);
 
-        Poller.repeat(() -> Duration.ZERO, () -> {
+        Poller.repeat(supervisor.watch("the poller"), () -> Duration.ZERO, () -> {
             if (runs.incrementAndGet() < 4) {
                 throw new InternalError("thrown by the test");
             }
@@ -20,5 +21,6 @@ final class PollerTest {
         });
 
         assertThat(runs).hasValue(4);
+        assertThat(supervisor.errorSince(0)).hasValue("java.lang.InternalError: thrown by the test");
     }
 }

@@ -10,10 +10,12 @@ import dev.confab.internal.http.HttpLimits;
 import dev.confab.internal.http.HttpListener;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.supervision.Poller;
+import dev.confab.internal.supervision.Vitals;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP API of one node. Thread-safe. */
@@ -35,8 +37,7 @@ public final class ApiServer implements AutoCloseable {
     private final FileTokens tokens;
     private final @Nullable ServerCertificate certificate;
     private final HttpListener listener;
-    private final Thread files = DetachedThreads.factory(task -> new Thread(null, task, NAME + "-files", 0, false))
-            .newThread(() -> Poller.repeat(() -> FILES_INTERVAL, this::readFiles));
+    private volatile @Nullable Thread files;
     private volatile @Nullable Operations operations;
 
     private ApiServer(ApiOptions options) throws IOException {
@@ -70,8 +71,12 @@ public final class ApiServer implements AutoCloseable {
         operations = served;
         HttpHandler api = new Authenticator(confab, node, tokens, served);
         ApiOptions.Console console = options.console();
-        listener.serve(console == null ? api : new ConsoleFiles(console, api));
-        files.start();
+        Vitals vitals = node.threads().supervisor().watch("the HTTP API");
+        listener.serve(console == null ? api : new ConsoleFiles(console, api), vitals);
+        Thread poller = DetachedThreads.factory(task -> new Thread(null, task, NAME + "-files", 0, false))
+                .newThread(() -> Poller.repeat(vitals, () -> FILES_INTERVAL, this::readFiles));
+        files = poller;
+        poller.start();
         log.info(
                 "[{}] serves the HTTP API at {}://{}",
                 node.cluster().self().id(),
@@ -97,7 +102,7 @@ public final class ApiServer implements AutoCloseable {
             }
         } finally { // ending the waits needs a thread
             listener.closeAfterAnswers();
-            files.interrupt();
+            Optional.ofNullable(files).ifPresent(Thread::interrupt);
         }
     }
 }

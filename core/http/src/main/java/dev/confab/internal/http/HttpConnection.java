@@ -135,6 +135,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private Response failed(Throwable failure) {
+        connections.report(failure);
         if (Failures.unwrap(failure) instanceof RejectedExecutionException busy) {
             return handler.refusal(503, String.valueOf(busy.getMessage()));
         }

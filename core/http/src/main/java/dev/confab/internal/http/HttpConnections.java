@@ -1,5 +1,6 @@
 package dev.confab.internal.http;
 
+import dev.confab.internal.supervision.Vitals;
 import dev.confab.internal.text.Log;
 import io.netty.channel.Channel;
 import java.util.IdentityHashMap;
@@ -7,11 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the connections that wait for their client, and the bodies that they hold. At a limit the one that has waited longest is closed,
  * never the new one, so stalled clients cannot lock out a probe. The handler limits those that wait for an answer. Confined to the server's
- * thread.
+ * thread, but for {@link #reportTo} and {@link #report}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // nothing is left to do if closing fails
 final class HttpConnections {
@@ -30,6 +32,7 @@ final class HttpConnections {
     private long sendingBytes;
     private long receivingBytes;
     private long nextWarningNanos = System.nanoTime();
+    private volatile @Nullable Vitals vitals;
 
     HttpConnections(HttpLimits limits) {
         this.limits = limits;
@@ -39,7 +42,20 @@ final class HttpConnections {
         return limits;
     }
 
+    void reportTo(Vitals supervised) {
+        vitals = supervised;
+    }
+
+    /** Notifies the node's supervisor of an {@code Error}. */
+    void report(Throwable failure) {
+        Vitals supervised = vitals;
+        if (supervised != null) {
+            supervised.failedIfError(failure);
+        }
+    }
+
     void warn(Throwable failure) {
+        report(failure);
         if (System.nanoTime() - nextWarningNanos >= 0) {
             nextWarningNanos = System.nanoTime() + WARNING_PAUSE_NANOS;
             log.warn("HTTP clients may get no answer; logged at most once a minute", failure);

@@ -5,6 +5,7 @@ import dev.confab.internal.concurrent.InFlight;
 import dev.confab.internal.gossip.transport.IoLoop;
 import dev.confab.internal.gossip.transport.ListeningChannel;
 import dev.confab.internal.gossip.transport.ShortLivedThread;
+import dev.confab.internal.supervision.Vitals;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -35,6 +36,7 @@ public final class HttpListener {
     /** Linux grows this to megabytes, and reports progress only when a third is free: a slow reader would look stalled. */
     private static final int SEND_BUFFER_BYTES = 128 * 1024;
 
+    private final HttpConnections connections;
     private final EventLoopGroup group;
     private final ChannelGroup channels;
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -45,7 +47,7 @@ public final class HttpListener {
     private volatile @Nullable HttpHandler handler;
 
     private HttpListener(String name, InetSocketAddress address, HttpLimits limits, @Nullable Supplier<SSLEngine> tls) {
-        HttpConnections connections = new HttpConnections(limits);
+        this.connections = new HttpConnections(limits);
         this.group = IoLoop.start(new DefaultThreadFactory(name + "-io", true), connections::warn);
         this.channels = new DefaultChannelGroup(group.next(), true);
         this.bound = new ServerBootstrap()
@@ -94,8 +96,9 @@ public final class HttpListener {
         return listener;
     }
 
-    /** Accepts clients from now on. */
-    public void serve(HttpHandler handler) {
+    /** Accepts clients from now on, and reports each {@code Error} to those vitals. */
+    public void serve(HttpHandler handler, Vitals vitals) {
+        connections.reportTo(vitals);
         this.handler = handler;
         Channel server = bound.channel();
         server.eventLoop().execute(() -> server.config().setAutoRead(true));

@@ -3,6 +3,7 @@ package dev.confab.internal.statuspage;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.frontend.PageOptions;
 import dev.confab.internal.frontend.StartCheck;
+import dev.confab.internal.http.HttpHandler;
 import dev.confab.internal.http.HttpLimits;
 import dev.confab.internal.http.HttpListener;
 import dev.confab.internal.http.Workers;
@@ -54,11 +55,12 @@ public final class PageServer {
         RecentChanges changes = new RecentChanges(node.history(), history, System::nanoTime);
         ReportReader reports = new ReportReader(node, startCheck, changes, Clock.systemUTC());
         PageRouter router = new PageRouter(node, startCheck, reports, options);
-        listener.serve(request -> switch (request.path()) {
+        HttpHandler handler = request -> switch (request.path()) {
             case PageRouter.LIVE, PageRouter.READY -> CompletableFuture.completedFuture(router.answer(request));
             case PageRouter.METRICS -> CompletableFuture.supplyAsync(() -> router.answer(request), metrics);
             default -> CompletableFuture.supplyAsync(() -> router.answer(request), pages);
-        });
+        };
+        listener.serve(handler, node.threads().supervisor().watch("the status page"));
         Address address = new Address(options.address().host(), listener.port());
         log.info("[{}] shows its status at http://{}", node.cluster().self().id(), address);
     }

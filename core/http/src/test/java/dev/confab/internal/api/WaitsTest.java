@@ -51,7 +51,9 @@ final class WaitsTest extends SharedCluster {
                 Address.parse(FreePorts.address()),
                 new HttpLimits(PATIENCE, PATIENCE, PATIENCE, 1000, 1000),
                 null);
-        listener.serve(new Authenticator(served.node, node, tokens, operations));
+        listener.serve(
+                new Authenticator(served.node, node, tokens, operations),
+                node.threads().supervisor().watch("the HTTP API"));
         client = new ApiClient(listener.port(), ADMIN);
     }
 

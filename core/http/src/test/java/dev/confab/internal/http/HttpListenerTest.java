@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.fixtures.FreePorts;
 import dev.confab.gossip.wire.Address;
+import dev.confab.internal.supervision.Supervisor;
 import dev.confab.testing.Http;
 import dev.confab.testing.Sleep;
 import java.io.IOException;
@@ -35,6 +36,7 @@ final class HttpListenerTest {
     private final CompletableFuture<Response> slow = new CompletableFuture<>();
     private final AtomicInteger handled = new AtomicInteger();
     private final List<Socket> sockets = new ArrayList<>();
+    private final Supervisor supervisor = new Supervisor("n", () -> 0);
     private HttpListener listener;
     private Http http;
 
@@ -48,7 +50,7 @@ final class HttpListenerTest {
                 Address.parse(FreePorts.address()),
                 new HttpLimits(timeout, timeout, answerTimeout, NEW_MAX, NEW_MAX),
                 null);
-        listener.serve(this::answer);
+        listener.serve(this::answer, supervisor.watch("the server"));
         http = new Http(listener.port());
     }
 
@@ -98,6 +100,7 @@ final class HttpListenerTest {
         client.shutdownOutput();
 
         assertThat(rest(client)).containsSubsequence("503", "ran out of threads", "200", "path /live");
+        assertThat(supervisor.problem()).get().asString().contains("ran out of threads");
     }
 
     @Test

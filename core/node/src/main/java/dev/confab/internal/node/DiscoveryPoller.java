@@ -4,6 +4,7 @@ import dev.confab.gossip.Discovery;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.supervision.Poller;
+import dev.confab.internal.supervision.Vitals;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.Shortage;
 import java.io.IOException;
@@ -32,6 +33,7 @@ final class DiscoveryPoller implements AutoCloseable {
     /** Starts to ask. The interval is asked for after each lookup. All three functions are called on the poller's thread. */
     DiscoveryPoller(
             PeerId node,
+            Vitals vitals,
             Discovery discovery,
             Supplier<Duration> interval,
             Consumer<List<Address>> onFound,
@@ -41,7 +43,7 @@ final class DiscoveryPoller implements AutoCloseable {
         this.onFound = onFound;
         this.onFailure = onFailure;
         Supplier<Duration> pause = () -> hasLooked ? interval.get() : Duration.ZERO;
-        this.thread = new Thread(() -> Poller.repeat(pause, this::look), "confab-" + node + "-discovery");
+        this.thread = new Thread(() -> Poller.repeat(vitals, pause, this::look), "confab-" + node + "-discovery");
         thread.setDaemon(true);
         thread.start();
     }

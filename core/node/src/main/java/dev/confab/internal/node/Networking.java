@@ -18,6 +18,7 @@ import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.PeerRejections;
 import dev.confab.internal.local.Readiness;
+import dev.confab.internal.supervision.Supervisor;
 import dev.confab.internal.token.TokenVerifier;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.PeerProgress;
@@ -149,7 +150,7 @@ final class Networking {
         gossip.open();
     }
 
-    void startDiscovery() {
+    void startDiscovery(Supervisor supervisor) {
         Discovery discovery = options.discovery();
         if (discovery == null) {
             return;
@@ -157,6 +158,7 @@ final class Networking {
         boolean isReplaceable = options.isReplaceable();
         discoveryPoller = new DiscoveryPoller(
                 options.node(),
+                supervisor.watch("the discovery thread"),
                 isReplaceable && discovery instanceof DnsDiscovery dns
                         ? () -> DnsDiscoveryAccess.DNS.get().lookUp(dns)
                         : discovery,

@@ -177,7 +177,7 @@ public final class Node implements AutoCloseable {
             reads.beans().expect();
         }
         threads.step(Stream.concat(parts.stream(), agreement.backups.parts()).toList());
-        network.startDiscovery();
+        network.startDiscovery(threads.supervisor());
         log.info("[{}] started in cluster {} at {}", options.node(), options.cluster(), network.transport.advertised());
         var unused = replica().reached(1).thenAccept(state -> HeapNote.log(options, state));
     }

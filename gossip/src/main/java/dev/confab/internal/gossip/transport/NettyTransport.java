@@ -111,7 +111,7 @@ public final class NettyTransport implements Transport {
                 vitals.lost(ended);
             }
         });
-        connectionContext.certificates().ifPresent(own -> own.start(this::reconnectAll));
+        connectionContext.certificates().ifPresent(own -> own.start(this::reconnectAll, options.vitals()));
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.confab.internal.gossip.transport.tls;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.supervision.Poller;
+import dev.confab.internal.supervision.Vitals;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.Shortage;
 import java.time.Duration;
@@ -25,7 +26,7 @@ public final class NodeCertificates implements AutoCloseable {
 
     private final PeerId node;
     private final InstantSource clock;
-    private final Thread thread;
+    private volatile @Nullable Thread thread;
     private volatile TlsFiles inUse;
     private volatile boolean isRenewable;
     private volatile @Nullable String renewalFailure;
@@ -38,8 +39,6 @@ public final class NodeCertificates implements AutoCloseable {
         this.node = node;
         this.clock = clock;
         this.inUse = files;
-        this.thread = new Thread(this::poll, "confab-" + node + "-tls");
-        thread.setDaemon(true);
         check();
     }
 
@@ -48,9 +47,12 @@ public final class NodeCertificates implements AutoCloseable {
      *
      * @param onRenamed told after a renewal has changed the certificate's name
      */
-    public void start(Runnable onRenamed) {
+    public void start(Runnable onRenamed, Vitals vitals) {
         this.onRenamed = onRenamed;
-        thread.start();
+        Thread poller = new Thread(() -> poll(vitals), "confab-" + node + "-tls");
+        poller.setDaemon(true);
+        thread = poller;
+        poller.start();
     }
 
     /** What new connections use. Ask each time: a renewal replaces it. */
@@ -84,8 +86,8 @@ public final class NodeCertificates implements AutoCloseable {
     }
 
     /** File events and modification times miss the symbolic links that Kubernetes swaps, so the content is compared. */
-    private void poll() {
-        Poller.repeat(() -> CHECK_INTERVAL, () -> {
+    private void poll(Vitals vitals) {
+        Poller.repeat(vitals, () -> CHECK_INTERVAL, () -> {
             current().checkPair();
             check();
         });
@@ -135,9 +137,13 @@ public final class NodeCertificates implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.interrupt();
+        Thread poller = thread;
+        if (poller == null) {
+            return;
+        }
+        poller.interrupt();
         try {
-            thread.join(CLOSE_MILLIS_MAX);
+            poller.join(CLOSE_MILLIS_MAX);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.supervision.Supervisor;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -208,7 +209,7 @@ final class NodeCertificatesTest {
     void shouldEndItsThreadOnClose() {
         install("old", "ca.pem");
         try (NodeCertificates certificates = new NodeCertificates(PeerId.of("closing"), files(), () -> now)) {
-            certificates.start(() -> {});
+            certificates.start(() -> {}, new Supervisor("closing", System::nanoTime).watch("TLS"));
             assertThat(threadNames()).contains("confab-closing-tls");
         }
 
