@@ -23,4 +23,8 @@ public record BackupContext(
     long nanos() {
         return nanoTime.getAsLong();
     }
+
+    boolean isBucket() {
+        return directory.location() instanceof BackupLocation.Bucket;
+    }
 }

@@ -18,7 +18,7 @@ interface BackupStore extends AutoCloseable {
      * Creates or replaces a file, durably, and whole or not at all.
      *
      * @param draft a name that no other writer uses, for a store that needs a temporary file
-     * @param upload hears of the progress, if the store sends the content only after it has all of it
+     * @param upload receives the progress, if the store sends the content only after it has all of it
      */
     void write(String name, String draft, DurableFile.Content content, Upload upload) throws IOException;
 

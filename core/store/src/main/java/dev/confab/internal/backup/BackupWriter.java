@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +29,6 @@ final class BackupWriter {
     private final BackupDirectory directory;
     private final Semaphore beating = new Semaphore(1);
     private final Upload regular = new Upload();
-    private final AtomicReference<Upload> latest = new AtomicReference<>(regular);
 
     private volatile @Nullable Owned newest;
     private volatile @Nullable Owned lastRead;
@@ -142,11 +140,9 @@ final class BackupWriter {
         takeOver = new HeartbeatWatch(context);
     }
 
-    /** For a closing node. Cancels the upload before it and all regular ones, so that it has the link to itself. Does not block. */
-    Upload nextUpload() {
-        Upload next = new Upload();
-        latest.getAndSet(next).cancel();
-        return next;
+    /** Ends the regular backups, also one under way, which would share the link with the last one. Does not block. */
+    void cancelRegularUploads() {
+        regular.cancel();
     }
 
     /** Throws an {@link IllegalStateException} if the backup is behind that state. */

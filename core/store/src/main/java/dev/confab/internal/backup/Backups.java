@@ -281,7 +281,7 @@ public final class Backups implements Steppable {
      */
     public void writeLast(State state, boolean isLast, long untilNanos) {
         isClosing = true;
-        backupJob.reset(); // its upload is about to be cancelled, which is no problem
+        backupJob.reset(); // so that the cancellation of its upload is not reported as a failure
         Continuation own = continuation;
         DirectoryJob.Work work = () -> {
             awaitHistory(LAST_BACKFILL_MAX);

@@ -90,15 +90,17 @@ final class BucketClient {
         }
     }
 
-    /** Whether this thread has a connection. The SDK reads a body for its checksums before that. */
-    boolean isSending() {
-        return connection.get() != null;
-    }
-
-    /** Restarts the timeout of this thread's upload. Sockets have none for sending, so a timer disconnects them. */
-    void onProgress() {
+    /**
+     * Restarts the timeout of this thread's upload. Sockets have none for sending, so a timer disconnects them. Returns false if there is
+     * no connection yet: the SDK reads the body for its checksums first.
+     */
+    boolean restartSendTimeout() {
+        if (connection.get() == null) {
+            return false;
+        }
         Optional.ofNullable(abort.get()).ifPresent(pending -> pending.cancel(false));
         abort.set(timer.schedule(connection.get()::disconnect, SOCKET_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+        return true;
     }
 
     private void endAttempt() {

@@ -254,8 +254,7 @@ final class BucketStore implements BackupStore {
                 public int read(byte[] bytes, int offset, int count) throws IOException {
                     int read = super.read(bytes, offset, count);
                     position += Math.max(read, 0);
-                    if (upload != null && client.isSending()) {
-                        client.onProgress();
+                    if (upload != null && client.restartSendTimeout()) {
                         upload.onSent(position / Math.max(length, 1));
                     }
                     return read;

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Recurring work on the directory: one run at a time, with a pause between runs. Remembers the last failure. Thread-safe; never blocks. */
@@ -70,6 +71,16 @@ final class DirectoryJob {
             hasSucceeded = failed == null;
             endNanos = context.nanos();
             dueNanos = endNanos + pause.toNanos();
+        }
+    }
+
+    /** Runs the work once on a new thread, or in this one if there is none, and passes on why it failed. */
+    static void start(BackupContext context, Work work, Consumer<Optional<String>> onEnd) {
+        Runnable task = () -> onEnd.accept(attempt(context, work));
+        try {
+            new Thread(task, Thread.currentThread().getName()).start(); // a daemon, like this one
+        } catch (OutOfMemoryError noThread) {
+            task.run();
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.confab.internal.backup;
 
+import static dev.confab.internal.backup.HedgedWrite.RETRY_NANOS;
+
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.history.History;
 import dev.confab.internal.state.State;
@@ -7,15 +9,12 @@ import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,34 +34,29 @@ record LastBackup(
     static final long SMALL_HISTORY_BYTES = 256 << 10;
 
     private static final Log log = Log.of(LastBackup.class);
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final int ATTEMPTS_AT_ONCE_MAX = 16;
-    private static final int CHECKS_PER_PATIENCE = 8;
-
-    private interface Attempt {
-        void run(Upload upload) throws IOException;
-    }
-
-    private record Ended(Upload upload, Optional<String> failure) {}
 
     /** Blocks. Throws an {@link IllegalStateException} if the values or the heartbeat cannot be written. */
     void write(boolean isLast, BooleanSupplier prepareContinuation) {
         try {
-            writer.nextUpload();
+            writer.cancelRegularUploads();
             AtomicLong found = new AtomicLong();
-            hedge(() -> found.compareAndSet(0, writer.generation(state)));
+            hedged().request(() -> found.compareAndSet(0, writer.generation(state)));
             long own = found.get();
-            DirectoryJob.Work remainder = saveValues(own);
+            Upload ofHistory = new Upload();
+            DirectoryJob.Work remainder = saveValues(own, ofHistory);
             boolean mustMove = isLast && !writer.areBeatsSettled(); // then the history is sent only after the move
             CountDownLatch rest = mustMove ? null : saveFor(leftNanos() / 3 * 2, remainder);
             long generation = isLast ? generationToClose(own) : own;
+            if (generation != own) {
+                ofHistory.cancel();
+                remainder = saveValues(generation, new Upload());
+            }
             if (rest == null || generation != own) {
-                remainder = generation == own ? remainder : saveValues(generation);
                 rest = saveFor(leftNanos() / 3 * (mustMove ? 2 : 1), remainder);
             }
             if (isLast) {
                 var phase = prepareContinuation.getAsBoolean() ? Heartbeat.Phase.CONTINUABLE : Heartbeat.Phase.CLOSED;
-                hedge(() -> writer.writeHeartbeat(generation, state, phase));
+                hedged().request(() -> writer.writeHeartbeat(generation, state, phase));
                 String done = "[{}] is the last voter; revision={} is backed up in {}";
                 log.info(done, context.node(), state.revision(), context.directory());
             }
@@ -77,8 +71,8 @@ record LastBackup(
         }
     }
 
-    /** Writes the values, with the history if that is small. Returns the work that remains. */
-    private DirectoryJob.Work saveValues(long generation) throws InterruptedException {
+    /** Writes the values, with the history if that is small. Returns the work that remains, which uses that upload. */
+    private DirectoryJob.Work saveValues(long generation, Upload ofHistory) throws InterruptedException {
         Optional<StoredBackup> present = writer.current(state).filter(found -> found.generation() == generation);
         // Dated before their commit, the values alone never outrank or replace a full backup by any node.
         Instant ofValues =
@@ -87,14 +81,12 @@ record LastBackup(
             if (present.isEmpty()) {
                 Backup backup = whole == null ? Backup.of(state) : whole;
                 Instant time = whole == null ? ofValues : context.clock().instant();
-                hedge(Long.MAX_VALUE, writer::nextUpload, upload -> writer.write(generation, backup, time, upload));
+                hedged().upload(upload -> writer.write(generation, backup, time, upload));
             }
-            Upload upload = writer.nextUpload();
             return () -> {
                 if (whole == null
-                        && !upload.isCancelled()
                         && present.filter(context.directory()::hasHistory).isEmpty()) {
-                    saveHistory(generation, ofValues, upload);
+                    saveHistory(generation, ofValues, ofHistory);
                 }
             };
         }
@@ -124,7 +116,7 @@ record LastBackup(
     /** Starts to write the history, and waits for it that long. The latch opens when it has ended. */
     private CountDownLatch saveFor(long nanos, DirectoryJob.Work work) throws InterruptedException {
         CountDownLatch ended = optional("back up the history", () -> {
-            while (isBucket() && leftNanos() > 2 * RETRY_NANOS) {
+            while (context.isBucket() && leftNanos() > 2 * RETRY_NANOS) {
                 if (DirectoryJob.attempt(context, work).isEmpty()) {
                     return;
                 }
@@ -134,10 +126,6 @@ record LastBackup(
         });
         await(ended, nanos);
         return ended;
-    }
-
-    private boolean isBucket() {
-        return context.directory().location() instanceof BackupLocation.Bucket;
     }
 
     private void saveHistory(long generation, Instant ofValues, Upload upload) throws IOException {
@@ -150,6 +138,8 @@ record LastBackup(
                 Instant earliest = ofValues.plusSeconds(2);
                 writer.write(generation, full, now.isAfter(earliest) ? now : earliest, upload);
             }
+        } catch (CancellationException e) {
+            // The close has moved to the next generation, and writes the history there.
         }
     }
 
@@ -157,86 +147,23 @@ record LastBackup(
     private long generationToClose(long own) throws InterruptedException {
         AtomicLong generation = new AtomicLong(own);
         if (!writer.stopBeats(Math.min(RETRY_NANOS, leftNanos() / 3))) {
-            hedge(() -> generation.compareAndSet(own, context.directory().createHeartbeat(own + 1) ? own + 1 : own));
+            hedged().request(() ->
+                    generation.compareAndSet(own, context.directory().createHeartbeat(own + 1) ? own + 1 : own));
         }
         return generation.get();
     }
 
-    /** For requests that are too small to compete for the link. */
-    private void hedge(DirectoryJob.Work request) throws InterruptedException {
-        hedge(RETRY_NANOS, Upload::new, upload -> request.run());
-    }
-
-    /**
-     * Returns once an attempt has succeeded. For a bucket, another begins after a failure, or if the last one has been silent or too slow
-     * for a third of the time left. A mount retries by itself.
-     */
-    private void hedge(long patienceMaxNanos, Supplier<Upload> uploads, Attempt attempt) throws InterruptedException {
-        BlockingQueue<Ended> ends = new LinkedBlockingQueue<>();
-        AtomicInteger running = new AtomicInteger();
-        while (true) {
-            Upload upload = uploads.get();
-            running.incrementAndGet();
-            start(() -> attempt.run(upload), failure -> {
-                running.decrementAndGet();
-                ends.add(new Ended(upload, failure));
-            });
-            long patienceNanos = Math.max(RETRY_NANOS / 4, Math.min(patienceMaxNanos, leftNanos() / 3));
-            Ended ended = awaitEnd(ends, upload, patienceNanos, () -> running.get() < ATTEMPTS_AT_ONCE_MAX);
-            if (ended == null) {
-                continue;
-            } else if (ended.failure().isEmpty()) {
-                return;
-            } else if (!mayRetry()) {
-                throw new IllegalStateException(ended.failure().get());
-            }
-            log.warn(
-                    "[{}] could not write its last backup yet: {}",
-                    context.node(),
-                    ended.failure().get());
-            TimeUnit.NANOSECONDS.sleep(Math.min(RETRY_NANOS, patienceNanos));
-        }
-    }
-
-    /** Returns the first success, or failure of an attempt that was not cancelled; null if another should begin. */
-    private @Nullable Ended awaitEnd(
-            BlockingQueue<Ended> ends, Upload last, long patienceNanos, BooleanSupplier hasRoom)
-            throws InterruptedException {
-        long stepNanos = patienceNanos / CHECKS_PER_PATIENCE;
-        while (true) {
-            Ended ended = ends.poll(stepNanos, TimeUnit.NANOSECONDS);
-            if (ended == null) {
-                if (!last.isOnTimeAfter(stepNanos, patienceNanos, leftNanos())
-                        && mayRetry()
-                        && hasRoom.getAsBoolean()) {
-                    return null;
-                }
-            } else if (ended.failure().isEmpty() || !ended.upload().isCancelled()) {
-                return ended;
-            }
-        }
-    }
-
-    private boolean mayRetry() {
-        return isBucket() && leftNanos() > 0;
+    private HedgedWrite hedged() {
+        return new HedgedWrite(context, untilNanos);
     }
 
     private CountDownLatch optional(String what, DirectoryJob.Work work) {
         CountDownLatch ended = new CountDownLatch(1);
-        start(work, failure -> {
+        DirectoryJob.start(context, work, failure -> {
             failure.ifPresent(why -> log.warn("[{}] could not {}: {}", context.node(), what, why));
             ended.countDown();
         });
         return ended;
-    }
-
-    private void start(DirectoryJob.Work work, Consumer<Optional<String>> onEnd) {
-        Runnable task = () -> onEnd.accept(DirectoryJob.attempt(context, work));
-        try {
-            new Thread(task, Thread.currentThread().getName()).start(); // a daemon, like this one
-        } catch (OutOfMemoryError noThread) {
-            task.run();
-        }
     }
 
     private static boolean await(CountDownLatch ended, long nanos) throws InterruptedException {

@@ -7,20 +7,21 @@ import java.util.concurrent.CancellationException;
 
 /**
  * The progress of one attempt to write a file, and the way to end it early. A cancelled upload stops at its next piece; one that has sent
- * everything may still arrive. Thread-safe, but only one thread may call {@link #isOnTimeAfter}.
+ * everything may still arrive. Thread-safe.
  */
 final class Upload {
 
-    private volatile double sent;
+    private volatile double sentShare;
     private volatile boolean isCancelled;
-    private double seen;
-    private long ageNanos;
-    private long silentNanos;
 
     /** Notes the share of the file that the network has taken, from 0 to 1. Throws after {@link #cancel}. */
     void onSent(double share) {
         requireWanted();
-        sent = share;
+        sentShare = share;
+    }
+
+    double sentShare() {
+        return sentShare;
     }
 
     /** Returns a stream that writes to that one, and throws after {@link #cancel}. */
@@ -40,18 +41,6 @@ final class Upload {
 
     boolean isCancelled() {
         return isCancelled;
-    }
-
-    /**
-     * Returns whether it is still worth waiting for, after another wait of {@code waitedNanos}. It is not if it has been silent for {@code
-     * patienceNanos}, or has run that long at a pace that needs more than {@code leftNanos}.
-     */
-    boolean isOnTimeAfter(long waitedNanos, long patienceNanos, long leftNanos) {
-        double share = sent;
-        ageNanos += waitedNanos;
-        silentNanos = share == seen ? silentNanos + waitedNanos : 0;
-        seen = share;
-        return ageNanos < patienceNanos || (silentNanos < patienceNanos && ageNanos * (1 - share) < leftNanos * share);
     }
 
     private void requireWanted() {

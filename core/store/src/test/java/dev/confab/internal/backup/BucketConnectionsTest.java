@@ -108,9 +108,7 @@ final class BucketConnectionsTest {
             try (Socket socket = server.accept()) {
                 readHeaders(socket);
                 socket.getInputStream().skipNBytes(MIBS / 4 * MIB);
-                assertThat(progress.isOnTimeAfter(1, 1, 4))
-                        .as("a quarter is sent")
-                        .isTrue();
+                assertThat(progress.sentShare()).isBetween(0.25, 0.9);
 
                 progress.cancel();
 
