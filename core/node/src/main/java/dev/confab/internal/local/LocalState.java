@@ -3,12 +3,10 @@ package dev.confab.internal.local;
 import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.gossip.membership.Seed;
 import dev.confab.internal.history.History;
-import dev.confab.internal.journal.JournalFormats;
 import dev.confab.internal.journal.RealDisk;
 import dev.confab.internal.raft.RaftLedger;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
-import dev.confab.internal.raft.storage.ConfigurationFile;
 import dev.confab.internal.replica.DelayedExecutor;
 import dev.confab.internal.replica.DiskCopy;
 import dev.confab.internal.replica.Replica;
@@ -17,10 +15,8 @@ import dev.confab.internal.state.State;
 import dev.confab.model.ClosedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,9 +40,7 @@ public final class LocalState {
     private final History history;
     private final StableView view;
     private final DelayedExecutor disk;
-    private List<Path> missing = List.of(); // this and the next are confined to the disk's thread
-    private @Nullable Path seenVoters;
-    private volatile Optional<String> deletion = Optional.empty();
+    private final DeletedFiles deletedFiles = new DeletedFiles();
 
     /**
      * Reads what is on disk.
@@ -95,45 +89,13 @@ public final class LocalState {
         }
     }
 
-    /** Reports the files that are missing twice in a row; once, a file may be about to be written. */
+    /** On the disk's thread. */
     void checkFiles(DataDirectory place) {
-        List<Path> needed = new ArrayList<>(List.of(place.path().resolve(IdentityFile.NAME)));
-        if (place.identity().hasLedger() && !place.hasLostItsLedger()) {
-            needed.addAll(JournalFormats.neededFiles(place.ledger()));
-            needed.addAll(votersFile(place.ledger()));
-        } else {
-            seenVoters = null;
-        }
-        place.closedFile().get().ifPresent(closed -> needed.add(place.path().resolve(ClosedFile.FILE)));
-        String advice = needed.stream().noneMatch(Files::notExists)
-                ? "restart this node"
-                : "run `confab backup`, stop this node, empty the directory and start it as a new node; if no majority"
-                        + " of the voters has its files, restore that backup instead";
-        if (replica.state().revision() > 0
+        boolean hasCopy = replica.state().revision() > 0
                 && diskCopy != null
-                && diskCopy.failure().isEmpty()
-                && !DiskCopy.isIn(place.path())) {
-            needed.add(place.path().resolve("replica.snapshot"));
-        }
-        needed.addAll(history.files());
-        needed.removeIf(file -> !Files.notExists(file));
-        deletion = needed.stream()
-                .filter(missing::contains)
-                .findFirst()
-                .map(file -> "files that the next start needs were deleted, such as " + file + "; keep cleaners such as"
-                        + " systemd-tmpfiles out of the data directory, then " + advice);
-        missing = needed;
+                && diskCopy.failure().isEmpty();
+        deletedFiles.check(place, hasCopy, history.files());
         disk.run(() -> checkFiles(place), FILE_CHECK_INTERVAL);
-    }
-
-    /** A new member has no list of the voters yet, and either copy of it is enough. */
-    private List<Path> votersFile(Path ledger) {
-        Path file = ledger.resolve(ConfigurationFile.NAME);
-        if (Files.exists(file) || Files.exists(ledger.resolve(ConfigurationFile.COPY))) {
-            seenVoters = file;
-            return List.of();
-        }
-        return file.equals(seenVoters) ? List.of(file) : List.of();
     }
 
     /** Where the history of that directory's node lies. */
@@ -208,7 +170,7 @@ public final class LocalState {
 
     /** Which files were deleted, or why the last write of the copy failed; absent while the disk works. */
     public Optional<String> failure() {
-        return diskCopy == null ? Optional.empty() : deletion.or(diskCopy::failure);
+        return diskCopy == null ? Optional.empty() : deletedFiles.problem().or(diskCopy::failure);
     }
 
     /** Reads go on; whoever waits for more hears that there will be none. */

@@ -1,10 +1,8 @@
 package dev.confab.internal.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
-import dev.confab.ConfigMap;
 import dev.confab.history.HistoryOptions;
 import dev.confab.internal.backup.ClosedEpoch;
 import dev.confab.internal.node.LocalStates;
@@ -67,20 +65,6 @@ final class DeletedFilesTest {
     }
 
     @Test
-    void shouldMissTheFileOfALabel() throws IOException {
-        try (TestCluster cluster = TestCluster.of(home, 1).startAll()) {
-            ConfigMap shop = cluster.node(0).map("shop");
-            shop.label("good", shop.put("key", "first").join().revision()).join();
-            Path label = await().atMost(TestCluster.PATIENCE)
-                    .until(() -> labelFile(cluster.node(0)), Optional::isPresent)
-                    .orElseThrow();
-
-            assertThat(problemAfterDeleting(cluster, "history/" + label.getFileName()))
-                    .endsWith("restart this node");
-        }
-    }
-
-    @Test
     void shouldMissTheFileOfAClosedEpoch() throws IOException {
         try (TestCluster cluster = TestCluster.of(home, 1).startAll()) {
             Confab node = cluster.node(0);
@@ -88,14 +72,6 @@ final class DeletedFilesTest {
 
             assertThat(problemAfterDeleting(cluster, "closed")).contains("confab backup");
         }
-    }
-
-    private static Optional<Path> labelFile(Confab node) {
-        LocalState local = LocalStates.of(node);
-        local.flush();
-        return local.history().files().stream()
-                .filter(file -> file.toString().endsWith(".label"))
-                .findAny();
     }
 
     @Test

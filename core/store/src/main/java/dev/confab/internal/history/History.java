@@ -319,7 +319,7 @@ public final class History implements ReplicaObserver, AutoCloseable {
                 : Optional.ofNullable(filling == null ? null : filling.commits().problem());
     }
 
-    /** The files of commits and labelled revisions that it has written or read, and not dropped. Blocks on the disk. */
+    /** The files of commits that it has written or read, and not dropped. Blocks on the disk. */
     public List<Path> files() {
         return historyStore.files();
     }

@@ -12,13 +12,11 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,12 +109,6 @@ final class HistoryState {
                         .upTo(stretches.get(i - 1).after()))
                 .filter(hole -> hole.after() < hole.upTo())
                 .toList();
-    }
-
-    /** The files of labelled revisions, and of commits before a hole. */
-    List<Path> otherFiles() {
-        Stream<Path> labelled = labelSnapshots.copies().all().stream().flatMap(copy -> Stream.ofNullable(copy.file()));
-        return Stream.concat(labelled, kept.files()).toList();
     }
 
     LabelSnapshots labelSnapshots() {

@@ -11,7 +11,6 @@ import dev.confab.internal.text.Shortage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -311,12 +310,7 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
 
     List<Path> files() {
         synchronized (writing) {
-            if (segments == null || !hasLoaded) {
-                return List.of();
-            }
-            List<Path> files = new ArrayList<>(segments.inUse());
-            files.addAll(lockedHistoryState.lookBack(HistoryState::otherFiles));
-            return files;
+            return segments == null ? List.of() : segments.inUse();
         }
     }
 

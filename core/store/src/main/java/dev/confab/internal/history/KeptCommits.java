@@ -16,7 +16,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The files of commits that do not lead to the present history, as after a snapshot. They are read across the hole, and copied back when
@@ -66,10 +65,6 @@ final class KeptCommits {
 
     void remove(Path file) {
         parts.removeIf(part -> part.file().equals(file));
-    }
-
-    Stream<Path> files() {
-        return parts.stream().map(Part::file);
     }
 
     boolean isEmpty() {
