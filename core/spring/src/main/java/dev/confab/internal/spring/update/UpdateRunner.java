@@ -9,6 +9,7 @@ import dev.confab.internal.spring.source.PropertyChanges;
 import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.text.Log;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -38,6 +39,7 @@ public final class UpdateRunner {
     private final @Nullable ClassLoader loader;
     private final CoalescingTask task;
     private volatile @Nullable Thread started;
+    private volatile @Nullable ChangedProperties newest; // a late update must not bring older properties back
     private @Nullable Update running; // stays if it is cut short
     private @Nullable Update waiting;
     private @Nullable ChangedProperties missed; // since the last update that took everything
@@ -79,8 +81,12 @@ public final class UpdateRunner {
         return update.returned();
     }
 
-    /** As {@link #begin}, once that future has completed. A task begins it, because a future would swallow a shortage. */
+    /**
+     * As {@link #begin}, once that future has completed; call it in the order of the changes. If the future is done, a shortage fails the
+     * result at once. Otherwise nobody would see it, so a task retries.
+     */
     CompletableFuture<Void> beginAfter(CompletableFuture<Void> sources, ChangedProperties changed) {
+        newest = changed;
         if (sources.isDone()) {
             return sources.thenCompose(done -> begin(changed));
         }
@@ -88,7 +94,7 @@ public final class UpdateRunner {
         CoalescingTask beginning = new CoalescingTask(
                 changes.retrying(step -> newThread(step).start()),
                 null,
-                () -> begin(changed).thenRun(() -> returned.complete(null)),
+                () -> begin(Objects.requireNonNull(newest).and(changed)).thenRun(() -> returned.complete(null)),
                 returned::completeExceptionally);
         sources.whenComplete((done, failure) -> beginning.runHere());
         return returned;

@@ -104,7 +104,34 @@ final class UpdateRunnerTest {
         assertThat(updates).containsExactly("a");
     }
 
+    @Test
+    void shouldUpdateOnceThereAreThreadsAgain() {
+        RetryingChanges changes = new RetryingChanges();
+        changes.refusedThreads.set(2);
+
+        new UpdateRunner(new Target(changed -> updates.add(changed.toString())), changes, null).update(changed("a"));
+
+        await().untilAsserted(() -> assertThat(updates).containsExactly("a"));
+    }
+
+    @Test
+    void shouldGiveAnUpdateThatWaitedTheNewestProperties() {
+        List<ChangedProperties> taken = new CopyOnWriteArrayList<>();
+        UpdateRunner runner = runner(taken::add);
+        CompletableFuture<Void> slowSource = new CompletableFuture<>();
+        CompletableFuture<Void> older = runner.beginAfter(slowSource, changed("a"));
+        ChangedProperties newer = changed("b");
+        runner.beginAfter(CompletableFuture.completedFuture(null), newer).join();
+
+        slowSource.complete(null);
+        older.join();
+
+        assertThat(taken.get(1).snapshot()).isSameAs(newer.snapshot());
+    }
+
     private static final class RetryingChanges implements PropertyChanges {
+
+        private final AtomicInteger refusedThreads = new AtomicInteger();
 
         private final CallbackThreads threads = new CallbackThreads(
                 "n",
@@ -126,7 +153,12 @@ final class UpdateRunnerTest {
 
         @Override
         public Executor retrying(Executor executor) {
-            return threads.retrying(executor);
+            return threads.retrying(task -> {
+                if (refusedThreads.getAndDecrement() > 0) {
+                    throw new OutOfMemoryError("unable to create native thread");
+                }
+                executor.execute(task);
+            });
         }
     }
 
