@@ -644,6 +644,8 @@
             <confab.jar>${project.build.directory}/${project.build.finalName}.jar</confab.jar>
             <confab.it>${project.build.directory}/it</confab.it>
             <confab.maven>offline=${settings.offline}</confab.maven>
+            <confab.maven.home>${maven.home}</confab.maven.home>
+            <confab.maven.repository>${settings.localRepository}</confab.maven.repository>
           </systemPropertyVariables>
         </configuration>
       </plugin>
