@@ -37,7 +37,7 @@ public final class ApiServer implements AutoCloseable {
     private final FileTokens tokens;
     private final @Nullable ServerCertificate certificate;
     private final HttpListener listener;
-    private volatile @Nullable Thread files;
+    private volatile @Nullable Thread filePoller;
     private volatile @Nullable Operations operations;
 
     private ApiServer(ApiOptions options) throws IOException {
@@ -75,7 +75,7 @@ public final class ApiServer implements AutoCloseable {
         listener.serve(console == null ? api : new ConsoleFiles(console, api), vitals);
         Thread poller = DetachedThreads.factory(task -> new Thread(null, task, NAME + "-files", 0, false))
                 .newThread(() -> Poller.repeat(vitals, () -> FILES_INTERVAL, this::readFiles));
-        files = poller;
+        filePoller = poller;
         poller.start();
         log.info(
                 "[{}] serves the HTTP API at {}://{}",
@@ -102,7 +102,7 @@ public final class ApiServer implements AutoCloseable {
             }
         } finally { // ending the waits needs a thread
             listener.closeAfterAnswers();
-            Optional.ofNullable(files).ifPresent(Thread::interrupt);
+            Optional.ofNullable(filePoller).ifPresent(Thread::interrupt);
         }
     }
 }

@@ -135,12 +135,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private Response failed(Throwable failure) {
-        connections.report(failure);
         if (Failures.unwrap(failure) instanceof RejectedExecutionException busy) {
             return handler.refusal(503, String.valueOf(busy.getMessage()));
         }
         Shortage shortage = Shortage.of(failure);
         if (shortage != null) {
+            connections.report(failure);
             return handler.refusal(503, shortage.text());
         }
         log.error("an HTTP request could not be answered; please report this", failure);

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits the connections that wait for their client, and the bodies that they hold. At a limit the one that has waited longest is closed,
  * never the new one, so stalled clients cannot lock out a probe. The handler limits those that wait for an answer. Confined to the server's
- * thread, but for {@link #reportTo} and {@link #report}.
+ * thread, except {@link #reportTo} and {@link #report}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // nothing is left to do if closing fails
 final class HttpConnections {

@@ -3,7 +3,7 @@ package dev.confab.internal.raft.engine;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices that the engine compacts its log no more. The steps of a compaction follow each other within futures; if one swallows an {@code
+ * Notices that the engine has stopped compacting its log. The steps of a compaction follow each other within futures; if one swallows an {@code
  * Error}, no other compaction begins. Time alone does not show that, because a snapshot may wait for the next write. Confined to the
  * engine's thread.
  */
@@ -14,10 +14,10 @@ final class CompactionWatch {
 
     static final int GROWTHS_MAX = 3;
 
-    private long first;
-    private long compactable;
-    private long grownNanos;
-    private int growths;
+    private long lastFirstIndex;
+    private long lastCompactableIndex;
+    private long periodStartNanos;
+    private int periodsWithGrowth;
 
     /**
      * Returns whether the log has grown by a segment in more than {@link #GROWTHS_MAX} periods, and lost none.
@@ -25,13 +25,19 @@ final class CompactionWatch {
      * @param compactableIndex the first index of the segment with the last applied entry
      */
     boolean isStuck(long firstIndex, long compactableIndex, long nowNanos) {
-        boolean isCompacted = firstIndex != first;
-        if (isCompacted || (compactableIndex > compactable && nowNanos - grownNanos >= PERIOD_NANOS)) {
-            growths = isCompacted ? 0 : growths + 1;
-            first = firstIndex;
-            compactable = compactableIndex;
-            grownNanos = nowNanos;
+        if (firstIndex != lastFirstIndex) {
+            lastFirstIndex = firstIndex;
+            periodsWithGrowth = 0;
+            beginPeriod(compactableIndex, nowNanos);
+        } else if (compactableIndex > lastCompactableIndex && nowNanos - periodStartNanos >= PERIOD_NANOS) {
+            periodsWithGrowth++;
+            beginPeriod(compactableIndex, nowNanos);
         }
-        return growths > GROWTHS_MAX;
+        return periodsWithGrowth > GROWTHS_MAX;
+    }
+
+    private void beginPeriod(long compactableIndex, long nowNanos) {
+        lastCompactableIndex = compactableIndex;
+        periodStartNanos = nowNanos;
     }
 }
