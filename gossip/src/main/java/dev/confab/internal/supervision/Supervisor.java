@@ -165,7 +165,7 @@ public final class Supervisor {
     }
 
     private String healing() {
-        return "this node is making up for work that was cut short: " + explain(lastError);
+        return "this node is recovering: " + explain(lastError);
     }
 
     static String explain(@Nullable Throwable cause) {

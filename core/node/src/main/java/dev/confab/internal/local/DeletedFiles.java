@@ -1,8 +1,10 @@
 package dev.confab.internal.local;
 
+import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.journal.JournalFormats;
 import dev.confab.internal.raft.storage.ConfigurationFile;
 import dev.confab.internal.replica.DiskCopy;
+import dev.confab.internal.text.Log;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,14 +18,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeletedFiles {
 
+    private static final Log log = Log.of(DeletedFiles.class);
     private static final String RESTART = "restart this node";
     private static final String REPLACE =
-            "run `confab backup`, stop this node, empty the directory and start it as a new node;"
-                    + " if no majority of the voters has its files, restore that backup instead";
+            "run `confab backup FILE` and stop this node. If a majority of the voters still has its files,"
+                    + " empty the directory and start it as a new node; otherwise restore that backup";
 
+    private final PeerId node;
     private List<Path> missingBefore = List.of();
     private @Nullable Path ledgerWithVoters;
     private volatile Optional<String> problem = Optional.empty();
+
+    DeletedFiles(PeerId node) {
+        this.node = node;
+    }
 
     /** Blocks on the disk. Takes whether a disk copy should exist, and the files of the history. */
     void check(DataDirectory directory, boolean hasCopy, List<Path> history) {
@@ -34,12 +42,14 @@ final class DeletedFiles {
         }
         missing.addAll(history);
         missing.removeIf(file -> !Files.notExists(file));
+        boolean wasKnown = problem.isPresent();
         problem = missing.stream()
                 .filter(missingBefore::contains)
                 .findFirst()
                 .map(file -> "files that the next start needs were deleted, such as " + file + "; keep cleaners such as"
                         + " systemd-tmpfiles out of the data directory, then " + advice);
         missingBefore = missing;
+        problem.filter(text -> !wasKnown).ifPresent(text -> log.warn("[{}] {}", node, text));
     }
 
     Optional<String> problem() {

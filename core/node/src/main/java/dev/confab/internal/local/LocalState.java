@@ -40,7 +40,7 @@ public final class LocalState {
     private final History history;
     private final StableView view;
     private final DelayedExecutor disk;
-    private final DeletedFiles deletedFiles = new DeletedFiles();
+    private final DeletedFiles deletedFiles;
 
     /**
      * Reads what is on disk.
@@ -58,6 +58,7 @@ public final class LocalState {
             Runnable onKnown) {
         this.options = options;
         this.directory = directory;
+        this.deletedFiles = new DeletedFiles(options.node());
         this.disk = threads.retryingDisk();
         this.diskCopy = directory == null
                 ? null

@@ -30,8 +30,9 @@ final class HeapNote {
         }
         double forHistory = history.isOn() ? history.bytesMax() * (hasDirectory ? 0.25 : 1.5) : 0;
         long neededMib = (long) Math.ceil((bytes + forHistory) / (1 << 20));
+        boolean wouldLessHistoryHelp = history.isOn() && bytes < heapBytes;
         String note = "the maximum heap is " + (heapBytes >> 20) + " MiB, less than this node may need; set -Xmx"
-                + neededMib + "m or more" + (history.isOn() ? ", or lower history.size on all nodes" : "");
+                + neededMib + "m or more" + (wouldLessHistoryHelp ? ", or lower history.size on all nodes" : "");
         return (heapBytes >> 20) < neededMib * 7 / 8 ? Optional.of(note) : Optional.empty();
     }
 }

@@ -6,6 +6,7 @@ import dev.confab.Confab;
 import dev.confab.history.HistoryOptions;
 import dev.confab.internal.backup.ClosedEpoch;
 import dev.confab.internal.node.LocalStates;
+import dev.confab.testing.LogCapture;
 import dev.confab.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,7 +97,12 @@ final class DeletedFilesTest {
         Files.deleteIfExists(cluster.directory(0).resolve("replica.snapshot.previous"));
         TestCluster.delete(cluster.directory(0).resolve(file));
 
-        String problem = check(node).orElseThrow();
+        String problem;
+        try (LogCapture log = new LogCapture()) {
+            problem = check(node).orElseThrow();
+            check(node);
+            assertThat(log.lines()).filteredOn(line -> line.contains(problem)).hasSize(1);
+        }
         assertThat(problem)
                 .contains("were deleted", cluster.directory(0).resolve(file).toString());
         assertThat(node.status().problem()).hasValue(problem);

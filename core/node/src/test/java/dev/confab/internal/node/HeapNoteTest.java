@@ -34,7 +34,7 @@ final class HeapNoteTest {
         assertThat(HeapNote.of(state, HistoryOptions.DEFAULT.off(), false, 0).orElseThrow())
                 .endsWith("-Xmx" + withoutHistory + "m or more");
         assertThat(HeapNote.of(state, HistoryOptions.DEFAULT, true, 0).orElseThrow())
-                .contains("-Xmx" + (withoutHistory + 16) + "m", "history.size");
+                .endsWith("-Xmx" + (withoutHistory + 16) + "m or more");
         assertThat(HeapNote.of(state, HistoryOptions.DEFAULT, false, 0).orElseThrow())
                 .contains("-Xmx" + (withoutHistory + 16 + 80) + "m");
     }
@@ -44,7 +44,7 @@ final class HeapNoteTest {
     void shouldBeSilentOnceItsAdviceIsFollowed() {
         assertThat(HeapNote.of(State.EMPTY, HistoryOptions.DEFAULT, true, 62 << 20)
                         .orElseThrow())
-                .contains("-Xmx72m");
+                .contains("-Xmx72m", "history.size");
         assertThat(HeapNote.of(State.EMPTY, HistoryOptions.DEFAULT, true, 64 << 20))
                 .isEmpty();
     }

@@ -17,10 +17,15 @@ public sealed interface BackupLocation {
                     (bucket.group(2) + "/").replaceAll("/+", "/").substring(1),
                     bucket.group(3));
         }
-        if (text.strip().matches("(?s)\\w{2,}://.*")) { // not quoted, since it may have credentials
+        // Neither message quotes the text, since it may have credentials.
+        if (Bucket.URL.matcher(text.strip().replaceFirst("(?s)\\?.*", "")).matches()) {
             throw new IllegalArgumentException(
-                    "backups must be a directory or s3://BUCKET/PREFIX, was another URL; give credentials to the AWS SDK instead."
-                            + " After a ? and joined by &, it may have once each: endpoint=https://HOST:PORT, region=REGION, and sse=AES256, sse=aws:kms or sse=aws:kms&kms-key=KEY");
+                    "an option after s3://BUCKET/PREFIX? is unknown, repeated or malformed; join with & any of endpoint=https://HOST:PORT (or http://),"
+                            + " region=REGION, and sse=AES256, sse=aws:kms or sse=aws:kms&kms-key=KEY, and give credentials only to the AWS SDK");
+        }
+        if (text.strip().matches("(?s)\\w{2,}://.*")) {
+            throw new IllegalArgumentException(
+                    "backups must be a directory or s3://BUCKET/PREFIX, was another URL; give credentials to the AWS SDK instead");
         }
         return new Directory(Path.of(text));
     }

@@ -115,7 +115,7 @@ final class BucketClient {
             case 401, 403 ->
                 "check the credentials, and allow s3:ListBucket, s3:GetObject, s3:PutObject and s3:DeleteObject;"
                         + " if the bucket demands encryption of a PUT, add ?sse=AES256, ?sse=aws:kms or ?sse=aws:kms&kms-key=KEY to its location";
-            case 404 -> "correct the bucket's name, or create it; the endpoint must not have that name";
+            case 404 -> "correct the bucket's name, or create it; leave that name out of the endpoint";
             case 501 -> "use a store that supports PUT with If-None-Match, and the encryption if ?sse= is set";
             default -> "check the server";
         };

@@ -51,6 +51,7 @@ final class BackupLocationTest {
     void shouldRefuseOtherUrlsWithoutQuotingThem(String typed) {
         assertThatThrownBy(() -> BackupLocation.parse(typed))
                 .hasMessageContaining("s3://BUCKET/PREFIX")
+                .hasMessageContaining(typed.contains("?") ? "an option" : "must be")
                 .hasMessageNotContaining("hunter2");
     }
 
