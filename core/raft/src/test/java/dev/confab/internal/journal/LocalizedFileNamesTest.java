@@ -1,12 +1,14 @@
 package dev.confab.internal.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.confab.internal.journal.JournalRecovery.Outcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +30,15 @@ class LocalizedFileNamesTest {
 
     @TempDir
     Path directory;
+
+    @BeforeEach
+    void assumeUnicodeFileNames() {
+        try {
+            assertThat(directory.resolve("\u0661\u06f1\u0967")).doesNotExist();
+        } catch (InvalidPathException e) {
+            abort("file names cannot have these digits in this locale; set LANG=C.UTF-8");
+        }
+    }
 
     @AfterEach
     void restore() {
