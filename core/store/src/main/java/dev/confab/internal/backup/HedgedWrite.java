@@ -77,7 +77,7 @@ final class HedgedWrite {
         race.onFailed(upload);
         if (mayRetry() && !upload.isCancelled()) {
             log.warn("[{}] could not write its last backup yet: {}", context.node(), why);
-            TimeUnit.NANOSECONDS.sleep(patienceNanos(RETRY_NANOS));
+            TimeUnit.NANOSECONDS.sleep(patienceNanos(RETRY_NANOS)); // back-off before the next attempt
         }
         if (race.isEmpty() && !mayRetry()) {
             throw new IllegalStateException(why);
