@@ -35,6 +35,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
@@ -51,6 +53,7 @@ final class FaultyProxy implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<Socket> connections = new ConcurrentLinkedQueue<>();
     private final Queue<Request> late = new ConcurrentLinkedQueue<>();
+    private final Lock slowLink = new ReentrantLock(true);
     private final TestS3 store;
     private final RequestFaults faults;
     private final Path home;
@@ -136,7 +139,7 @@ final class FaultyProxy implements AutoCloseable {
             out.write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(UTF_8));
         }
         boolean isCut = fault == Fault.RESET || fault == Fault.SILENT;
-        receive(in, request.body(), isCut ? bytes / 2 : bytes, fault == Fault.SLOW ? SLOW_PIECE : Duration.ZERO);
+        receive(in, request.body(), isCut ? bytes / 2 : bytes, fault == Fault.SLOW);
         switch (fault) {
             case NONE, SLOW, STALL -> {
                 Thread.sleep(fault == Fault.STALL ? RequestFaults.DELAY.toMillis() : 0);
@@ -165,7 +168,7 @@ final class FaultyProxy implements AutoCloseable {
         return head.toString();
     }
 
-    private static void receive(InputStream in, Path file, long bytes, Duration perPiece)
+    private void receive(InputStream in, Path file, long bytes, boolean isSlow)
             throws IOException, InterruptedException {
         byte[] piece = new byte[PIECE_BYTES];
         try (OutputStream out = Files.newOutputStream(file)) {
@@ -175,8 +178,19 @@ final class FaultyProxy implements AutoCloseable {
                     throw new EOFException();
                 }
                 out.write(piece, 0, count);
-                TimeUnit.NANOSECONDS.sleep(perPiece.toNanos());
+                if (isSlow) {
+                    crossSlowLink();
+                }
             }
+        }
+    }
+
+    private void crossSlowLink() throws InterruptedException {
+        slowLink.lock();
+        try {
+            TimeUnit.NANOSECONDS.sleep(SLOW_PIECE.toNanos());
+        } finally {
+            slowLink.unlock();
         }
     }
 

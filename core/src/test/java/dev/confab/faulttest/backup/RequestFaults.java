@@ -30,7 +30,7 @@ final class RequestFaults {
     enum Fault {
         NONE,
         STALL,
-        /** The body is read at 1 MB/s. */
+        /** The body is read at 1 MB/s, which all slow requests share. */
         SLOW,
         /** The connection is reset in the middle of the body. */
         RESET,

@@ -39,6 +39,7 @@ final class BucketClient {
 
     private final BackupLocation.Bucket bucket;
     private final ThreadLocal<HttpURLConnection> connection = new ThreadLocal<>();
+    private final ThreadLocal<Sending> sending = new ThreadLocal<>();
     private final ThreadLocal<Future<?>> abort = new ThreadLocal<>();
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
             0, new ThreadFactoryBuilder().threadNamePrefix("confab-upload").build());
@@ -56,6 +57,18 @@ final class BucketClient {
     /** A call that handles the errors which it expects. */
     interface Call<T> {
         T on(S3Client s3) throws IOException;
+    }
+
+    private record Sending(long bytes, Upload upload) {}
+
+    /** As {@link #call}, for a request with a body of that length. Cancelling the upload disconnects it. */
+    <T> T send(long bytes, Upload upload, Call<T> call) throws IOException {
+        sending.set(new Sending(bytes, upload));
+        try {
+            return call(call);
+        } finally {
+            sending.remove();
+        }
     }
 
     <T> T call(Call<T> call) throws IOException {
@@ -103,7 +116,22 @@ final class BucketClient {
         return true;
     }
 
+    /** The SDK makes each attempt on the calling thread. */
+    private HttpURLConnection beginAttempt(BucketConnections connections, URI uri) throws IOException {
+        Sending body = Objects.requireNonNullElseGet(sending.get(), () -> new Sending(0, new Upload()));
+        body.upload().requireWanted();
+        if (abort.get() != null) {
+            repeatedUploads.incrementAndGet();
+        }
+        endAttempt();
+        HttpURLConnection opened = connections.forBody(body.bytes()).open(uri);
+        connection.set(opened);
+        body.upload().whenCancelled(() -> timer.execute(opened::disconnect));
+        return opened;
+    }
+
     private void endAttempt() {
+        Optional.ofNullable(sending.get()).ifPresent(body -> body.upload().whenCancelled(() -> {}));
         Optional.ofNullable(abort.get()).ifPresent(pending -> pending.cancel(false));
         abort.remove();
         connection.remove();
@@ -142,19 +170,13 @@ final class BucketClient {
 
     /** Compatible stores seldom have a host name for each bucket, and many refuse or store the SDK's chunks and trailing checksums. */
     private S3Client build() throws GeneralSecurityException {
-        BucketConnections connections = new BucketConnections();
+        BucketConnections connections = BucketConnections.create();
         S3ClientBuilder builder = S3Client.builder()
                 .credentialsProvider(() -> chain.getValue().resolveCredentials()) // or the first client closes it
                 .region(bucket.option("region").map(Region::of).orElse(null))
                 .endpointOverride(bucket.option("endpoint").map(URI::create).orElse(null))
-                .httpClient(UrlConnectionHttpClient.create(uri -> {
-                    if (abort.get() != null) {
-                        repeatedUploads.incrementAndGet();
-                    }
-                    endAttempt(); // the SDK makes each attempt on the calling thread
-                    connection.set(FunctionalUtils.invokeSafely(() -> connections.open(uri)));
-                    return connection.get();
-                }))
+                .httpClient(UrlConnectionHttpClient.create(
+                        uri -> FunctionalUtils.invokeSafely(() -> beginAttempt(connections, uri))))
                 .overrideConfiguration(calls -> calls.apiCallTimeout(CALL_MAX))
                 .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)

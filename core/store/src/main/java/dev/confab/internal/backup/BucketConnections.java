@@ -17,16 +17,41 @@ import software.amazon.awssdk.http.SystemPropertyTlsKeyManagersProvider;
 import software.amazon.awssdk.http.urlconnection.ProxyConfiguration;
 import software.amazon.awssdk.utils.BinaryUtils;
 
-/** Connects as the SDK does, but with TLS sockets that can be closed while a write blocks. Thread-safe. */
+/**
+ * Connects as the SDK does, but with TLS sockets whose buffers hide little of an upload, and are dropped by a close. {@link
+ * HttpURLConnection} gives no access to a socket without TLS. Thread-safe.
+ */
 final class BucketConnections extends SSLSocketFactory {
 
-    private final ProxyConfiguration proxy = ProxyConfiguration.builder().build();
-    private final SSLSocketFactory tls;
+    private static final int SEND_BUFFER_BYTES_MIN = 8 << 10;
 
-    BucketConnections() throws GeneralSecurityException {
+    /** A larger upload keeps the buffer that the system tunes, since a fixed one would limit its speed. */
+    private static final int SEND_BUFFER_BYTES_MAX = 128 << 10;
+
+    private static final int BUFFERS_PER_UPLOAD = 16;
+
+    private final ProxyConfiguration proxy;
+    private final SSLSocketFactory tls;
+    private final int sendBufferBytes; // 0: the system's
+
+    private BucketConnections(ProxyConfiguration proxy, SSLSocketFactory tls, int sendBufferBytes) {
+        this.proxy = proxy;
+        this.tls = tls;
+        this.sendBufferBytes = sendBufferBytes;
+    }
+
+    static BucketConnections create() throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(SystemPropertyTlsKeyManagersProvider.create().keyManagers(), null, null);
-        tls = context.getSocketFactory();
+        return new BucketConnections(ProxyConfiguration.builder().build(), context.getSocketFactory(), 0);
+    }
+
+    /** A body that fits into the buffer looks sent at once, and then silent. The JDK reuses a socket only for the same factory. */
+    BucketConnections forBody(long bytes) {
+        long buffer = Math.max(bytes / BUFFERS_PER_UPLOAD, SEND_BUFFER_BYTES_MIN);
+        return bytes <= 2 * buffer || buffer > SEND_BUFFER_BYTES_MAX
+                ? this
+                : new BucketConnections(proxy, tls, (int) buffer);
     }
 
     HttpURLConnection open(URI uri) throws IOException {
@@ -51,6 +76,9 @@ final class BucketConnections extends SSLSocketFactory {
     @Override
     public Socket createSocket(Socket plain, String host, int port, boolean autoClose) throws IOException {
         plain.setSoLinger(true, 0); // else a close waits for the blocked write, in order to send close_notify
+        if (sendBufferBytes > 0) {
+            plain.setSendBufferSize(sendBufferBytes);
+        }
         return tls.createSocket(plain, host, port, autoClose);
     }
 

@@ -109,7 +109,10 @@ final class BucketStore implements BackupStore {
     public void write(String name, String draft, DurableFile.Content content, Upload upload) throws IOException {
         Body body = new Body(content);
         try {
-            client.call(s3 -> put(s3, PutObjectRequest.builder().key(key(name)), body, upload));
+            client.send(
+                    body.length,
+                    upload,
+                    s3 -> put(s3, PutObjectRequest.builder().key(key(name)), body, upload));
         } finally {
             body.release();
         }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -49,18 +50,19 @@ record LastBackup(
             long generation = isLast ? generationToClose(own) : own;
             if (generation != own) {
                 ofHistory.cancel();
-                remainder = saveValues(generation, new Upload());
+                ofHistory = new Upload();
+                remainder = saveValues(generation, ofHistory);
             }
             if (rest == null || generation != own) {
                 rest = saveFor(leftNanos() / 3 * (mustMove ? 2 : 1), remainder);
             }
             if (isLast) {
                 var phase = prepareContinuation.getAsBoolean() ? Heartbeat.Phase.CONTINUABLE : Heartbeat.Phase.CLOSED;
-                hedged().request(() -> writer.writeHeartbeat(generation, state, phase));
+                writeHeartbeat(generation, phase, ofHistory);
                 String done = "[{}] is the last voter; revision={} is backed up in {}";
                 log.info(done, context.node(), state.revision(), context.directory());
             }
-            if (await(rest, leftNanos())) {
+            if (!ofHistory.isCancelled() && await(rest, leftNanos())) {
                 await(optional("delete old backups", () -> writer.prune(generation, state, history)), leftNanos() / 3);
             } else {
                 log.warn("[{}] backed up the values, but not the history in time; raise closeWithin", context.node());
@@ -139,8 +141,19 @@ record LastBackup(
                 writer.write(generation, full, now.isAfter(earliest) ? now : earliest, upload);
             }
         } catch (CancellationException e) {
-            // The close has moved to the next generation, and writes the history there.
+            // The close writes the history in the next generation, or needs the link for the heartbeat.
         }
+    }
+
+    /** On a slow link the history can crowd the heartbeat out, and then gives way. */
+    private void writeHeartbeat(long generation, Heartbeat.Phase phase, Upload ofHistory) throws InterruptedException {
+        AtomicBoolean isRepeated = new AtomicBoolean();
+        hedged().request(() -> {
+            if (isRepeated.getAndSet(true) && ofHistory.isSending()) {
+                ofHistory.cancel();
+            }
+            writer.writeHeartbeat(generation, state, phase);
+        });
     }
 
     /** If an open heartbeat may still arrive and replace the closed one, the close moves to the next generation. */

@@ -6,13 +6,14 @@ import java.io.OutputStream;
 import java.util.concurrent.CancellationException;
 
 /**
- * The progress of one attempt to write a file, and the way to end it early. A cancelled upload stops at its next piece; one that has sent
- * everything may still arrive. Thread-safe.
+ * The progress of one attempt to write a file, and the way to end it early. A cancelled upload that has sent everything may still
+ * arrive. Thread-safe.
  */
 final class Upload {
 
     private volatile double sentShare;
     private volatile boolean isCancelled;
+    private volatile Runnable abort = () -> {};
 
     /** Notes the share of the file that the network has taken, from 0 to 1. Throws after {@link #cancel}. */
     void onSent(double share) {
@@ -22,6 +23,10 @@ final class Upload {
 
     double sentShare() {
         return sentShare;
+    }
+
+    boolean isSending() {
+        return sentShare > 0 && sentShare < 1;
     }
 
     /** Returns a stream that writes to that one, and throws after {@link #cancel}. */
@@ -35,15 +40,21 @@ final class Upload {
         };
     }
 
+    /** Replaces the action that ends a blocked write. It must not block. */
+    void whenCancelled(Runnable action) {
+        abort = action;
+    }
+
     void cancel() {
         isCancelled = true;
+        abort.run();
     }
 
     boolean isCancelled() {
         return isCancelled;
     }
 
-    private void requireWanted() {
+    void requireWanted() {
         if (isCancelled) {
             throw new CancellationException("a later backup has replaced this one");
         }

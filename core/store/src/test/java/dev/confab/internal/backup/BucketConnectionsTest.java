@@ -120,6 +120,27 @@ final class BucketConnectionsTest {
     }
 
     @Test
+    void shouldNotHideASmallUploadInTheSocketsBufferAndEndItWhileItIsBlocked() throws Exception {
+        System.setProperty("javax.net.ssl.trustStore", home.resolve("keys").toString());
+        System.setProperty("javax.net.ssl.trustStorePassword", PASSWORD);
+        Upload progress = new Upload();
+        try (ServerSocket server = listen("TLSv1.3")) {
+            Future<Void> upload = upload(server, 1, progress);
+            try (Socket socket = server.accept()) {
+                readHeaders(socket);
+                await().during(Duration.ofSeconds(1)).until(progress::sentShare, share -> share > 0 && share < 0.75);
+
+                progress.cancel();
+
+                assertThat(upload)
+                        .failsWithin(BucketClient.SOCKET_TIMEOUT.dividedBy(2))
+                        .withThrowableThat()
+                        .withCauseInstanceOf(CancellationException.class);
+            }
+        }
+    }
+
+    @Test
     void shouldSayHowToTrustAPrivateAuthority() throws Exception {
         System.setProperty("aws.maxAttempts", "1");
         try (ServerSocket server = listen("TLSv1.3")) {

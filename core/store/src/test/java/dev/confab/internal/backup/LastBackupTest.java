@@ -96,6 +96,25 @@ final class LastBackupTest {
         assertThat(open().hasHistory(continuable())).isFalse();
     }
 
+    @Test
+    void shouldGiveUpAHistoryThatCrowdsOutTheHeartbeat() throws IOException {
+        CompletableFuture<Upload> ofHistory = new CompletableFuture<>();
+        store.link = (bytes, upload) -> {
+            if (bytes > LastBackup.SMALL_HISTORY_BYTES) {
+                upload.onSent(0.1);
+                ofHistory.complete(upload);
+                store.released.join();
+            }
+        };
+        store.hangs = (name, bytes) -> name.endsWith(".heartbeat")
+                && ofHistory.thenApply(Upload::isSending).join();
+
+        close(SHORT);
+
+        assertThat(ofHistory.join().isCancelled()).isTrue();
+        assertThat(continuable().revision()).isEqualTo(cluster.state().revision());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {".backup", ".heartbeat"})
     void shouldRepeatItsOwnSilentUpload(String suffix) throws IOException {
