@@ -988,7 +988,12 @@ components:
     Difference: {description: 'In a dry run or rollout under a sealed prefix, after is empty.', type: object, additionalProperties: false,
       required: [namespace, from, to, changes], properties: {
       namespace: {type: string}, from: {type: string}, to: {type: string}, sealed: {$ref: '#/components/schemas/Sealed'},
+      moves: {$ref: '#/components/schemas/Moves'}, expiries: {$ref: '#/components/schemas/Expiries'},
       changes: {type: array, items: {$ref: '#/components/schemas/Change', unevaluatedProperties: false}}}}
+    Moves: {type: array, description: 'The new places of keys, in their new order.', items: {type: object, additionalProperties: false, required: [keys], properties: {
+      keys: {$ref: '#/components/schemas/Texts'}, follows: {type: string, description: The key before them; missing if they come first.}}}}
+    Expiries: {type: array, description: 'When temporary values end; missing for a permanent one.', items: {type: object, additionalProperties: false, required: [key], properties: {
+      key: {type: string}, before: {$ref: '#/components/schemas/Time'}, after: {$ref: '#/components/schemas/Time'}}}}
     Change: {type: object, required: [key], properties: {
       key: {type: string}, before: {type: string, description: Missing if it is added.}, after: {type: string, description: Missing if it is removed.}}}
     VersionedChanges: {type: array, items: {allOf: [{$ref: '#/components/schemas/Change'}], type: object, required: [version], properties: {version: {type: integer}}, unevaluatedProperties: false}}
@@ -1043,6 +1048,7 @@ components:
       sealed: {$ref: '#/components/schemas/Sealed'}, next: {$ref: '#/components/schemas/Revision', description: The upTo of the next page.},
       holes: {$ref: '#/components/schemas/Holes'},
       commits: {type: array, items: {allOf: [{$ref: '#/components/schemas/Commit'}], type: object, unevaluatedProperties: false, required: [node, changes], properties: {
+        moves: {$ref: '#/components/schemas/Moves'}, expiries: {$ref: '#/components/schemas/Expiries'},
         node: {type: string}, rolledBackBy: {$ref: '#/components/schemas/Revision'}, changes: {$ref: '#/components/schemas/VersionedChanges'}}}}}}
     Holes: {type: array, description: 'Commits that the node lacks, although it has older ones.', items: {type: object, additionalProperties: false,
       required: [from, to], properties: {from: {$ref: '#/components/schemas/Revision'}, to: {$ref: '#/components/schemas/Revision'}}}}
@@ -1050,6 +1056,7 @@ components:
       next: {$ref: '#/components/schemas/Revision', description: The upTo of the next page; this one may be empty though.},
       holes: {$ref: '#/components/schemas/Holes'},
       commits: {type: array, items: {allOf: [{$ref: '#/components/schemas/Commit'}], type: object, unevaluatedProperties: false, required: [node, changes], properties: {
+        moves: {type: object, description: By namespace., additionalProperties: {$ref: '#/components/schemas/Moves'}},
         node: {type: string},
         changes: {type: array, items: {allOf: [{$ref: '#/components/schemas/Change'}], type: object, unevaluatedProperties: false, required: [what, namespace], properties: {
           what: {type: string, description: 'Such as value, label, grant or rollout.'}, namespace: {type: string}}}}}}}}}
@@ -1272,7 +1279,8 @@ components:
     KeyReaders: {type: object, additionalProperties: false, required: [layer, key, applications], properties: {
       layer: {type: string},
       key: {type: string},
-      applications: {$ref: '#/components/schemas/Texts'}}}
+      applications: {$ref: '#/components/schemas/Texts'},
+      onlyWatching: {$ref: '#/components/schemas/Texts', description: 'Those of them that watch its namespace, but have bound no bean to it. Their code may still read it.'}}}
     Render: {type: object, additionalProperties: false, required: [format], properties: {
       order: {$ref: '#/components/schemas/Texts', description: These keys come first.},
       format: {type: string, enum: [properties, yaml, json]},
