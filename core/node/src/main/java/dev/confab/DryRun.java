@@ -2,6 +2,8 @@ package dev.confab;
 
 import dev.confab.history.Comparison;
 import dev.confab.internal.concurrent.Attachments;
+import dev.confab.internal.history.Effects;
+import dev.confab.internal.history.NamespaceParts;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
@@ -14,10 +16,13 @@ import dev.confab.internal.write.Rehearsal;
 import dev.confab.internal.write.Warnings;
 import dev.confab.internal.write.WriteDifferences;
 import dev.confab.model.Outcome;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -46,7 +51,7 @@ public record DryRun(
         differences = Collections.unmodifiableSortedMap(new TreeMap<>(differences));
     }
 
-    static DryRun of(Command command, Rehearsal rehearsal, Encryption encryption) {
+    static DryRun of(Command command, Rehearsal rehearsal, Encryption encryption, Instant now) {
         DryRunEvaluation dryRunEvaluation = rehearsal.evaluation();
         Optional<Outcome> outcome =
                 rehearsal.failure() == null && dryRunEvaluation.decision() instanceof Decision.Decided decided
@@ -56,7 +61,7 @@ public record DryRun(
                 dryRunEvaluation.before().revision(),
                 outcome,
                 Optional.ofNullable(rehearsal.anyFailure()),
-                differences(dryRunEvaluation, encryption));
+                differences(dryRunEvaluation, encryption, now));
         if (dryRun.isAccepted()) {
             OutcomeWarnings.attach(outcome.orElseThrow(), Warnings.of(dryRunEvaluation.result(), command));
         }
@@ -88,15 +93,17 @@ public record DryRun(
         return outcome.filter(told -> !(told instanceof Outcome.Conflict)).isPresent();
     }
 
-    private static SortedMap<String, Comparison> differences(DryRunEvaluation dryRunEvaluation, Encryption encryption) {
+    private static SortedMap<String, Comparison> differences(
+            DryRunEvaluation dryRunEvaluation, Encryption encryption, Instant time) {
         State before = dryRunEvaluation.before();
         SortedMap<String, Map<String, String>> olds = new TreeMap<>();
         SortedMap<String, Map<String, String>> news = new TreeMap<>();
         for (Change change : dryRunEvaluation.changes()) {
             String namespace = change.namespace();
-            if (SystemNamespaces.isPending(namespace)
-                    || SystemNamespaces.isNote(namespace)
-                    || SystemNamespaces.isOrder(namespace)) {
+            if (SystemNamespaces.isOrder(namespace) || SystemNamespaces.isExpiry(namespace)) {
+                olds.computeIfAbsent(SystemNamespaces.subject(namespace), name -> new HashMap<>());
+                continue;
+            } else if (SystemNamespaces.isPending(namespace) || SystemNamespaces.isNote(namespace)) {
                 continue; // what is kept beside the change itself, values for later among it
             }
             Map<String, String> old = olds.computeIfAbsent(namespace, name -> new HashMap<>());
@@ -105,10 +112,17 @@ public record DryRun(
             change.value().ifPresent(value -> now.put(change.key(), value));
         }
         SortedMap<String, Comparison> differences = new TreeMap<>();
-        olds.forEach((namespace, old) -> differences.put(
-                namespace,
-                new WriteDifferences(before, namespace, encryption)
-                        .ofSent(namespace + " (dry run)", old, news.get(namespace))));
+        State after = Objects.requireNonNullElse(dryRunEvaluation.after(), before);
+        olds.forEach((namespace, old) -> {
+            Comparison values = new WriteDifferences(before, namespace, encryption)
+                    .ofSent(namespace + " (dry run)", old, news.getOrDefault(namespace, Map.of()));
+            Effects effects = NamespaceParts.of(before, namespace)
+                    .effectsTo(NamespaceParts.of(after, namespace))
+                    .delayedBy(Duration.between(before.time(), time)); // a dry run has the time of the last commit
+            if (news.containsKey(namespace) || !effects.isEmpty()) {
+                differences.put(namespace, effects.attachTo(values));
+            }
+        });
         return differences;
     }
 }

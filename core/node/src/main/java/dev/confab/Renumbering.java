@@ -4,8 +4,10 @@ import dev.confab.internal.node.Node;
 import dev.confab.internal.settings.ListItems;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.KeyOrder;
 import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.OrderWrites;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.WholeList;
 import dev.confab.internal.write.Encryption;
@@ -14,6 +16,8 @@ import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
 import dev.confab.model.VersionedValue;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +36,7 @@ final class Renumbering {
     private final Encryption encryption;
     private final Map<String, VersionedValue> seen;
     private final Map<String, String> values = new TreeMap<>();
+    private final Map<String, String> newNames = new HashMap<>();
 
     Renumbering(WriteContext context, WholeList list, OptionalInt removed) {
         this.context = context;
@@ -62,6 +67,7 @@ final class Renumbering {
     private void move(State state, String from, String to) {
         String text = Objects.requireNonNull(seen.get(from)).value();
         boolean mustOpen = !from.equals(to) && state.seals().covers(list.namespace());
+        newNames.put(from, to);
         values.put(to, mustOpen ? encryption.requirePlaintext(list.namespace(), from, text) : text);
     }
 
@@ -93,16 +99,33 @@ final class Renumbering {
             whole.putAll(values);
             whole.put(ListKeys.whole(list.name()), null);
         }
-        // An assignment, because the limits of a transaction would refuse a long list.
-        Command command = new Command.Assign(
-                List.of(new Condition.Unchanged(list.namespace(), present.revision())),
-                List.of(new Assignment(list.namespace(), ImportMode.MERGE, whole)));
         return node.writes()
-                .write(by, command, context.deadline(), encryption)
+                .write(by, command(state, whole), context.deadline(), encryption)
                 .thenComposeAsync(
                         outcome -> outcome instanceof Outcome.Conflict && attempts < NamespaceImport.LOOKS_MAX
                                 ? attempt(by, attempts + 1)
                                 : CompletableFuture.completedFuture(outcome),
                         node.calls().steps());
+    }
+
+    /** Assignments, because the limits of a transaction would refuse a long list. */
+    private Command command(State state, SortedMap<String, @Nullable String> whole) {
+        String name = list.namespace();
+        List<Condition> conditions = new ArrayList<>(
+                List.of(new Condition.Unchanged(name, state.namespace(name).revision())));
+        List<Assignment> assignments = new ArrayList<>(List.of(new Assignment(name, ImportMode.MERGE, whole)));
+        KeyOrder present = KeyOrder.of(state, name);
+        if (!present.isEmpty() && !whole.isEmpty()) {
+            List<String> renamed = present.sort(state.namespace(name).keys()).stream()
+                    .map(key -> seen.containsKey(key) ? newNames.getOrDefault(key, list.name()) : key)
+                    .filter(key -> values.containsKey(key) || !ListKeys.isIn(list.name(), key))
+                    .distinct()
+                    .toList();
+            OrderWrites.placing(state, name, renamed, renamed, values.keySet()).ifPresent(order -> {
+                assignments.add(order);
+                conditions.add(new Condition.Unchanged(order.namespace(), state.revision()));
+            });
+        }
+        return new Command.Assign(conditions, assignments);
     }
 }

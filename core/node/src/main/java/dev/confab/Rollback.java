@@ -2,6 +2,8 @@ package dev.confab;
 
 import dev.confab.history.Comparison;
 import dev.confab.history.PastView;
+import dev.confab.internal.history.Effects;
+import dev.confab.internal.history.PastViewAccess;
 import dev.confab.internal.history.RollbackNote;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Assignment;
@@ -19,6 +21,7 @@ import dev.confab.model.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +31,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +53,9 @@ public final class Rollback {
     /** By namespace the keys; none for all of it. */
     private final Map<String, Set<String>> parts = new LinkedHashMap<>();
 
+    /** By namespace, more keys that get their places back. */
+    private final Map<String, Set<String>> places = new LinkedHashMap<>();
+
     /** By namespace, the revision to which it is brought back. */
     private @Nullable ToLongFunction<String> past;
 
@@ -69,7 +76,7 @@ public final class Rollback {
     }
 
     /**
-     * Rolls back those keys of that namespace only; those that did not exist then are removed.
+     * Rolls back those keys of that namespace only, with their places in its order; those that did not exist then are removed.
      *
      * @throws IllegalArgumentException where there are none, or the namespace is rolled back as a whole already
      */
@@ -90,6 +97,13 @@ public final class Rollback {
     /** Rolls back that list of the namespace as a whole. Throws as {@link #keys}, with which it can be combined. */
     public Rollback list(String namespace, String name) {
         return keys(namespace, ListKeys.whole(name));
+    }
+
+    /** Gives those keys the places in the order that they had, and leaves their values. It can be combined with {@link #keys}. */
+    public Rollback places(String namespace, String... keys) {
+        ConfigView.requireNamespace(namespace);
+        places.computeIfAbsent(namespace, any -> new TreeSet<>()).addAll(List.of(keys));
+        return this;
     }
 
     /** Back to that revision; see {@link ConfigMap#at(long)} for what it throws. */
@@ -155,10 +169,15 @@ public final class Rollback {
         State present = node.replica().state();
         Encryption encryption = context.encryption();
         List<Comparison> differences = new ArrayList<>();
-        pasts().forEach((name, then) -> {
+        Map<String, PastView> pasts = pasts();
+        Map<String, Comparison> rehearsed = context.dryRun(
+                        new Command.Assign(List.of(), command(pasts).assignments()))
+                .differences();
+        pasts.forEach((name, then) -> {
             SortedMap<String, String> now = only(present.namespace(name).toMap(), name);
-            differences.add(new WriteDifferences(present, name, encryption)
-                    .ofRestored(then.toString(), now, only(then.toMap(), name)));
+            Comparison values = new WriteDifferences(present, name, encryption)
+                    .ofRestored(then.toString(), now, only(then.toMap(), name));
+            differences.add(Effects.of(rehearsed.getOrDefault(name, values)).attachTo(values));
         });
         return new RollbackPreview(present.revision(), differences);
     }
@@ -184,19 +203,25 @@ public final class Rollback {
     }
 
     private Command command() {
+        return command(pasts());
+    }
+
+    private Command.Assign command(Map<String, PastView> pasts) {
         List<Condition> conditions = new ArrayList<>();
         List<Assignment> assignments = new ArrayList<>();
         SortedMap<String, @Nullable String> notes = new TreeMap<>();
-        pasts().forEach((name, then) -> {
+        pasts.forEach((name, then) -> {
             if (unchangedSince >= 0) {
                 conditions.add(new Condition.Unchanged(name, unchangedSince));
             }
             assignments.add(assignment(name, then));
-            int keys = parts.getOrDefault(name, Set.of()).size();
             if (!SystemNamespaces.isReserved(name)) {
+                int keys = isWhole(name) ? 0 : Math.max(1, keysOf(name).size());
                 notes.put(name, new RollbackNote(then.revision(), keys).text());
                 if (keys == 0) {
                     addOrder(name, then.revision(), conditions, assignments);
+                } else {
+                    addPlaces(name, then, conditions, assignments);
                 }
             }
         });
@@ -212,30 +237,57 @@ public final class Rollback {
         }
     }
 
+    /** The order is written whole, so it must still be the one that this node has. */
+    private void addPlaces(String name, PastView then, List<Condition> conditions, List<Assignment> assignments) {
+        State present = node.replica().state();
+        Set<String> restored = new HashSet<>(only(then.toMap(), name).keySet());
+        Set<String> result = new HashSet<>(present.namespace(name).keys());
+        result.removeIf(selector(name));
+        result.addAll(restored);
+        restored.addAll(places.getOrDefault(name, Set.of()));
+        List<String> model = PastViewAccess.VIEW.get().parts(then).keysInOrder();
+        OrderWrites.placing(present, name, result, model, restored).ifPresent(order -> {
+            assignments.add(order);
+            long seen = unchangedSince < 0 ? present.revision() : Math.min(unchangedSince, present.revision());
+            conditions.add(new Condition.Unchanged(order.namespace(), seen));
+        });
+    }
+
     private Assignment assignment(String name, PastView then) {
-        Set<String> keys = parts.getOrDefault(name, Set.of());
         SortedMap<String, @Nullable String> values = new TreeMap<>(only(then.toMap(), name));
-        keys.forEach(key -> values.putIfAbsent(key, null));
-        return new Assignment(name, keys.isEmpty() ? ImportMode.REPLACE : ImportMode.MERGE, values);
+        keysOf(name).forEach(key -> values.putIfAbsent(key, null));
+        return new Assignment(name, isWhole(name) ? ImportMode.REPLACE : ImportMode.MERGE, values);
     }
 
     private SortedMap<String, String> only(SortedMap<String, String> all, String name) {
-        Set<String> keys = parts.getOrDefault(name, Set.of());
         SortedMap<String, String> some = new TreeMap<>(all);
-        if (!keys.isEmpty()) {
-            List<String> lists = keys.stream()
-                    .map(ListKeys::listOfWhole)
-                    .filter(Objects::nonNull)
-                    .toList();
-            some.keySet()
-                    .removeIf(key -> !keys.contains(key) && lists.stream().noneMatch(list -> ListKeys.isIn(list, key)));
-        }
+        some.keySet().removeIf(selector(name).negate());
         return some;
+    }
+
+    /** Accepts the keys whose values are rolled back. */
+    private Predicate<String> selector(String name) {
+        Set<String> keys = keysOf(name);
+        List<String> lists = keys.stream()
+                .map(ListKeys::listOfWhole)
+                .filter(Objects::nonNull)
+                .toList();
+        return isWhole(name)
+                ? key -> true
+                : key -> keys.contains(key) || lists.stream().anyMatch(list -> ListKeys.isIn(list, key));
+    }
+
+    private Set<String> keysOf(String name) {
+        return parts.getOrDefault(name, Set.of());
+    }
+
+    private boolean isWhole(String name) {
+        return parts.containsKey(name) ? keysOf(name).isEmpty() : !places.containsKey(name);
     }
 
     private Map<String, PastView> pasts() {
         ToLongFunction<String> revisionOf = past;
-        if (revisionOf == null || parts.isEmpty()) {
+        if (revisionOf == null || (parts.isEmpty() && places.isEmpty())) {
             throw new IllegalStateException(
                     "a rollback must say what and to when: namespace(...) or keys(...), and to(...)");
         }
@@ -247,6 +299,7 @@ public final class Rollback {
                 revisions.put(SystemNamespaces.schema(name), revision);
             }
         });
+        places.keySet().forEach(name -> revisions.computeIfAbsent(name, revisionOf::applyAsLong));
         return node.history().at(revisions);
     }
 }

@@ -116,6 +116,7 @@ record WriteContext(
                 knowsCaller
                         ? new Rehearsal(evaluation.sentBy(permissions.self(), command), rehearsal.failure())
                         : rehearsal,
-                encryption);
+                encryption,
+                permissions.now());
     }
 }

@@ -1,10 +1,12 @@
 package dev.confab.history;
 
 import dev.confab.internal.history.ComparisonText;
+import dev.confab.internal.history.Effects;
 import dev.confab.internal.history.SealedComparisons;
 import dev.confab.internal.text.Passwords;
 import dev.confab.internal.text.SecretNames;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -80,7 +82,20 @@ public record Comparison(
         return SealedComparisons.isSealed(this);
     }
 
-    /** Whether nothing differs. */
+    /**
+     * The new places of keys: of those that move, and in a namespace with an order, of those that are added beside others. They are not
+     * among {@link #keys}. No part of this record's equality; a copy and a comparison of two maps have none.
+     */
+    public List<KeyMove> moves() {
+        return Effects.of(this).moves();
+    }
+
+    /** The expiries that differ, sorted by key. Otherwise as {@link #moves}. */
+    public List<ExpiryChange> expiries() {
+        return Effects.of(this).expiries();
+    }
+
+    /** Whether no value differs. There may still be {@link #moves} and {@link #expiries}. */
     public boolean isEmpty() {
         return added.isEmpty() && changed.isEmpty() && removed.isEmpty();
     }
@@ -94,7 +109,7 @@ public record Comparison(
     }
 
     /**
-     * In the style of a unified diff, a line for each value, with what looks like a secret hidden: the values of keys such as
+     * In the style of a unified diff, a line for each value and one with {@code ~} for each move and expiry, with what looks like a secret hidden: the values of keys such as
      * {@code db.password}, {@code db.pwd} or {@code credentials.github}, and passwords inside URLs and connection strings. This is a
      * guess, and other secrets are shown: name your own with {@link #toTextAlsoHiding}. Empty if nothing differs.
      */

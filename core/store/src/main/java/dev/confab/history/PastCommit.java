@@ -1,5 +1,6 @@
 package dev.confab.history;
 
+import dev.confab.internal.history.Effects;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,16 @@ public record PastCommit(
 
     public PastCommit {
         changes = List.copyOf(changes);
+    }
+
+    /** As {@link Comparison#moves}; a commit may have these and no {@link #changes}. None in the history of one key. */
+    public List<KeyMove> moves() {
+        return Effects.of(this).moves();
+    }
+
+    /** As {@link Comparison#expiries}. In the history of a namespace, a commit may have these and no {@link #changes}. */
+    public List<ExpiryChange> expiries() {
+        return Effects.of(this).expiries();
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.confab.history;
 
 import dev.confab.internal.history.HistoryDecryptor;
+import dev.confab.internal.history.NamespaceParts;
 import dev.confab.internal.history.PastViewAccess;
 import dev.confab.internal.state.Namespace;
 import dev.confab.model.VersionedValue;
@@ -17,26 +18,33 @@ public final class PastView {
     static {
         PastViewAccess.VIEW.register(new PastViewAccess() {
             @Override
-            public PastView create(String name, long revision, Namespace namespace) {
-                return new PastView(name, revision, namespace, HistoryDecryptor.NONE);
+            public PastView create(String name, long revision, NamespaceParts parts) {
+                return new PastView(name, revision, parts, HistoryDecryptor.NONE);
+            }
+
+            @Override
+            public NamespaceParts parts(PastView view) {
+                return view.parts;
             }
 
             @Override
             public PastView openedBy(PastView stored, HistoryDecryptor decryptor) {
-                return new PastView(stored.name, stored.revision, stored.namespace, decryptor);
+                return new PastView(stored.name, stored.revision, stored.parts, decryptor);
             }
         });
     }
 
     private final String name;
     private final long revision;
+    private final NamespaceParts parts;
     private final Namespace namespace;
     private final HistoryDecryptor decryptor;
 
-    private PastView(String name, long revision, Namespace namespace, HistoryDecryptor decryptor) {
+    private PastView(String name, long revision, NamespaceParts parts, HistoryDecryptor decryptor) {
         this.name = name;
         this.revision = revision;
-        this.namespace = namespace;
+        this.parts = parts;
+        this.namespace = parts.values();
         this.decryptor = decryptor;
     }
 
@@ -89,7 +97,7 @@ public final class PastView {
     }
 
     private HistoryDecryptor.Side side() {
-        return new HistoryDecryptor.Side(toString(), name, namespace.toMap());
+        return new HistoryDecryptor.Side(toString(), name, parts);
     }
 
     /** Name and revision, without the values. */

@@ -44,7 +44,7 @@ final class CommitOperations {
         return new SharedCommits(commits, revisions.size() > COMMITS_MAX);
     }
 
-    /** Gives the keys that a commit changed their values from before it. A list goes back whole. */
+    /** Gives the keys that a commit changed or moved their values or places from before it. A list goes back whole. */
     static Record revert(Call call) {
         String namespace = call.readableNamespace();
         long revision = HistoryOperations.revision(call, namespace, call.query().require("revision"));
@@ -53,6 +53,14 @@ final class CommitOperations {
         Conditions.of(call).revision().ifPresent(rollback::ifRevision);
         changedKeys(call, namespace, revision).forEach((name, keys) -> {
             write.requireWrite(name, keys);
+            call.node()
+                    .history()
+                    .reorderings(name, revision)
+                    .forEach(move -> rollback.places(name, move.keys().toArray(String[]::new)));
+            if (keys.isEmpty()) {
+                rollback.places(name);
+                return;
+            }
             rollback.keys(name, keys.toArray(String[]::new));
             ListOperations.concerned(keys, keys, call.state().namespace(name).keys())
                     .keySet()
@@ -73,10 +81,11 @@ final class CommitOperations {
                 revision,
                 (name, key) ->
                         keys.computeIfAbsent(name, any -> new ArrayList<>()).add(key));
+        keys.values().forEach(some -> some.remove(""));
         if (!keys.containsKey(namespace)) {
             throw new Problem(
                     Problem.Type.NOT_FOUND,
-                    "the history has no revision " + revision + " that changed a value of " + namespace);
+                    "the history has no revision " + revision + " that changed a value or the order of " + namespace);
         } else if (!keys.keySet().stream().allMatch(call::mayRead)) {
             throw new Problem(
                     Problem.Type.DENIED,
@@ -87,9 +96,10 @@ final class CommitOperations {
         return keys;
     }
 
+    /** A change of the order has the empty key. */
     private static void forEachValue(Call call, long revision, BiConsumer<String, String> action) {
         call.node().history().scan(revision, change -> {
-            if (change.what().equals("value")) {
+            if (change.what().equals("value") || change.what().equals("order")) {
                 action.accept(change.namespace(), change.key());
             }
         });

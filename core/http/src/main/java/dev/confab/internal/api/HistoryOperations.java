@@ -14,7 +14,9 @@ import dev.confab.internal.api.message.HistoryMessages.AuditedCommit;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.CommitPage;
 import dev.confab.internal.api.message.HistoryMessages.CommitView;
+import dev.confab.internal.api.message.HistoryMessages.ExpiryView;
 import dev.confab.internal.api.message.HistoryMessages.Hole;
+import dev.confab.internal.api.message.HistoryMessages.MoveView;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Reads the past as it is stored. */
 final class HistoryOperations {
@@ -46,6 +49,7 @@ final class HistoryOperations {
                         past.revision(),
                         past.changes().stream()
                                 .map(step -> new ChangeView(step.key(), step.oldValue(), step.newValue())))) {
+                    past.moves().forEach(move -> call.reserveEntries(move.keys().size()));
                     commits.add(commit(past));
                 }
             });
@@ -72,7 +76,9 @@ final class HistoryOperations {
                 commit.changes().stream()
                         .map(step -> new ChangeView(
                                 step.key(), step.oldValue(), step.newValue(), Optional.of(step.version())))
-                        .toList());
+                        .toList(),
+                MoveView.all(commit.moves()),
+                ExpiryView.all(commit.expiries()));
     }
 
     /** The commits of all namespaces, each with the changes that the caller may read. Those without any are left out. */
@@ -93,13 +99,35 @@ final class HistoryOperations {
                                 entry.revision(),
                                 changes.stream().map(one -> new ChangeView(one.key(), one.before(), one.after())))) {
                     commits.add(new AuditedCommit(
-                            entry.revision(), entry.time(), entry.author(), entry.node(), entry.reason(), changes));
+                            entry.revision(),
+                            entry.time(),
+                            entry.author(),
+                            entry.node(),
+                            entry.reason(),
+                            changes,
+                            moves(call, entry.revision(), changes)));
                 }
             }
             holes.addAll(page.holes());
             pager.goOnAt(page.next());
         }
         return new AuditView(commits, views(holes), pager.next());
+    }
+
+    /** By namespace, those of a commit that stored an order. Other commits move no key that was there. */
+    private static Map<String, List<MoveView>> moves(Call call, long revision, List<AuditChange> changes) {
+        Map<String, List<MoveView>> moves = new TreeMap<>();
+        changes.stream()
+                .map(AuditChange::namespace)
+                .distinct()
+                .filter(name -> !name.isEmpty() && call.mayRead(name))
+                .forEach(name ->
+                        moves.put(name, MoveView.all(call.node().history().reorderings(name, revision))));
+        moves.values().removeIf(List::isEmpty);
+        moves.values()
+                .forEach(all ->
+                        all.forEach(move -> call.reserveEntries(move.keys().size())));
+        return moves;
     }
 
     /** Scheduled changes and rollouts have no namespace in the audit, since they may concern several. The grants and rollouts of a shared layer may concern other tenants. */
@@ -123,7 +151,7 @@ final class HistoryOperations {
                     "expected either the parameter from, perhaps with to, or the parameter with");
         }
         Comparison comparison = other.isPresent()
-                ? Comparison.of(namespace, call.values(namespace), other.get(), call.values(other.get()))
+                ? Views.comparison(call, namespace, other.get())
                 : Comparison.of(at(call, namespace, from), at(call, namespace, to));
         boolean isSealed = state.seals().covers(namespace)
                 || other.filter(state.seals()::covers).isPresent();

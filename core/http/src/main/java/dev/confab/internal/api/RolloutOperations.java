@@ -14,6 +14,7 @@ import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
 import dev.confab.internal.api.message.RolloutMessages.RolloutView;
 import dev.confab.internal.api.message.RolloutMessages.StartedRollout;
 import dev.confab.internal.frontend.AuthorAccess;
+import dev.confab.internal.history.Effects;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.rollout.RolloutStatuses;
@@ -240,6 +241,6 @@ final class RolloutOperations {
         Comparison stored = RolloutStatuses.changes(state, namespace, id);
         Comparison copy =
                 new Comparison(stored.from(), stored.to(), stored.added(), stored.changed(), stored.removed());
-        return Views.difference(state, namespace, copy, stored.isSealed());
+        return Views.difference(state, namespace, Effects.of(stored).attachTo(copy), stored.isSealed());
     }
 }

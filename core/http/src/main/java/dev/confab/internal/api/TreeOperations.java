@@ -5,6 +5,7 @@ import dev.confab.internal.api.message.BrowseMessages.ComparisonPage;
 import dev.confab.internal.api.message.BrowseMessages.TreeBranch;
 import dev.confab.internal.api.message.BrowseMessages.TreePage;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
+import dev.confab.internal.history.Effects;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
@@ -82,11 +83,12 @@ final class TreeOperations {
             }
             String source = call.requireReadable(from + ending);
             String target = call.requireReadable(to + ending);
-            Map<String, String> before = call.values(target);
-            Map<String, String> after = call.values(source);
-            Comparison comparison = Comparison.of(target, before, source, after);
-            if (!comparison.isEmpty()) {
-                Set<String> names = ListOperations.concerned(comparison.keys(), before.keySet(), after.keySet())
+            Comparison comparison = Views.comparison(call, target, source);
+            if (!comparison.isEmpty() || !Effects.of(comparison).isEmpty()) {
+                Set<String> names = ListOperations.concerned(
+                                comparison.keys(),
+                                call.state().namespace(target).keys(),
+                                call.state().namespace(source).keys())
                         .keySet();
                 lists.put(target, List.copyOf(names));
                 differences.add(Views.difference(

@@ -3,7 +3,10 @@ package dev.confab.internal.api;
 import dev.confab.history.Comparison;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
+import dev.confab.internal.api.message.HistoryMessages.ExpiryView;
+import dev.confab.internal.api.message.HistoryMessages.MoveView;
 import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
+import dev.confab.internal.history.NamespaceParts;
 import dev.confab.internal.state.State;
 import dev.confab.rollout.RolloutStatus;
 import java.util.ArrayList;
@@ -35,7 +38,20 @@ final class Views {
             changes.add(new ChangeView(key, before, after));
         }
         return new DifferenceView(
-                namespace, comparison.from(), comparison.to(), isSealed || comparison.isSealed(), changes);
+                namespace,
+                comparison.from(),
+                comparison.to(),
+                isSealed || comparison.isSealed(),
+                changes,
+                MoveView.all(comparison.moves()),
+                ExpiryView.all(comparison.expiries()));
+    }
+
+    /** Of two namespaces as they are stored now. */
+    static Comparison comparison(Call call, String from, String to) {
+        return NamespaceParts.of(call.state(), from)
+                .effectsTo(NamespaceParts.of(call.state(), to))
+                .attachTo(Comparison.of(from, call.values(from), to, call.values(to)));
     }
 
     /** What a writer has to know of a rollout in one of its namespaces. */

@@ -4,6 +4,7 @@ import dev.confab.gossip.membership.MemberState;
 import dev.confab.history.Comparison;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.history.NamespaceParts;
 import dev.confab.internal.history.SealedComparisons;
 import dev.confab.internal.replica.ReadableState;
 import dev.confab.internal.replica.Replica;
@@ -13,6 +14,7 @@ import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.RolloutCommands;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.model.VersionedValue;
 import dev.confab.rollout.RolloutException;
 import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.RolloutStatus;
@@ -27,6 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Describes rollouts by what this node knows; asks nobody. Thread-safe. */
 public final class RolloutStatuses {
@@ -172,6 +175,12 @@ public final class RolloutStatuses {
         });
         Comparison changes =
                 Comparison.of(namespace + "@" + state.revision(), before, namespace + " (rollout " + id + ")", after);
+        NamespaceParts stable = NamespaceParts.of(state, namespace);
+        Map<String, @Nullable VersionedValue> candidates = new HashMap<>();
+        changes.removed().keySet().forEach(key -> candidates.put(key, null));
+        changes.added().forEach((key, value) -> candidates.put(key, new VersionedValue(value, 1, 1)));
+        stable.effectsTo(new NamespaceParts(stable.values().with(candidates), stable.order(), null))
+                .attachTo(changes);
         return SealedComparisons.marked(changes, state.seals().covers(namespace));
     }
 

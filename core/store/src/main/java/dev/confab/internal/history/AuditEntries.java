@@ -63,9 +63,13 @@ final class AuditEntries {
         for (Change change : commit.changes()) {
             String subject = SystemNamespaces.subject(change.namespace());
             if (SystemNamespaces.isOrder(change.namespace()) && named.add(subject)) {
-                changes.add(new AuditChange("order", subject, "", Optional.empty(), Optional.of("changed")));
+                changes.add(reordering(subject));
             }
         }
+    }
+
+    static AuditChange reordering(String namespace) {
+        return new AuditChange("order", namespace, "", Optional.empty(), Optional.of("changed"));
     }
 
     static AuditEntry of(

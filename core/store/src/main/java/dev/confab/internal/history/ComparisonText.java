@@ -18,7 +18,8 @@ public record ComparisonText(Comparison comparison, Predicate<String> isSecret) 
 
     /** Returns the unified diff; {@code mask} changes each value before it is printed. */
     public String text(UnaryOperator<String> mask) {
-        if (comparison.isEmpty()) {
+        Effects effects = Effects.of(comparison);
+        if (comparison.isEmpty() && effects.isEmpty()) {
             return "";
         }
         StringBuilder text = new StringBuilder("--- " + comparison.from() + "\n+++ " + comparison.to() + "\n");
@@ -40,6 +41,7 @@ public record ComparisonText(Comparison comparison, Predicate<String> isSecret) 
                         .append('\n');
             }
         }
+        effects.sentences().forEach(line -> text.append('~').append(line).append('\n'));
         return text.toString();
     }
 

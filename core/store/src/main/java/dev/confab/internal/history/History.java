@@ -8,6 +8,7 @@ import dev.confab.history.HistoryGoneException;
 import dev.confab.history.HistoryOptions;
 import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
+import dev.confab.history.KeyMove;
 import dev.confab.history.PastStore;
 import dev.confab.history.PastView;
 import dev.confab.internal.disk.NewerFormatException;
@@ -434,6 +435,16 @@ public final class History implements ReplicaObserver, AutoCloseable {
      */
     public AuditPage audit(HistoryRange range) {
         return reads.audit(range);
+    }
+
+    /** Returns the moves of that commit in that namespace, if it stored an order. */
+    public List<KeyMove> reorderings(String namespace, long revision) {
+        HistoryRange only = HistoryRange.last(1).after(revision - 1).upTo(revision);
+        return revisions(SystemNamespaces.order(namespace), null, only).isEmpty()
+                ? List.of()
+                : page(namespace, null, only).commits().stream()
+                        .flatMap(commit -> commit.moves().stream())
+                        .toList();
     }
 
     /** Returns the revisions of the commits that {@link #page} would read, newest first. */

@@ -26,8 +26,8 @@ public final class HistoryDecryptor {
     private final Supplier<Seals> seals;
     private final Keyring keyring;
 
-    /** Stored values of a namespace, and what a comparison calls them. */
-    public record Side(String title, String namespace, Map<String, String> stored) {}
+    /** A namespace as it is stored, and what a comparison calls it. */
+    public record Side(String title, String namespace, NamespaceParts parts) {}
 
     public HistoryDecryptor(Supplier<Seals> seals, Keyring keyring) {
         this.seals = seals;
@@ -73,15 +73,18 @@ public final class HistoryDecryptor {
     }
 
     private PastCommit open(String namespace, PastCommit stored) {
-        return new PastCommit(
-                stored.revision(),
-                stored.time(),
-                stored.author(),
-                stored.node(),
-                stored.reason(),
-                stored.changes().stream().map(step -> open(namespace, step)).toList(),
-                stored.rollbackTo(),
-                stored.rolledBackBy());
+        return Effects.of(stored)
+                .attachTo(new PastCommit(
+                        stored.revision(),
+                        stored.time(),
+                        stored.author(),
+                        stored.node(),
+                        stored.reason(),
+                        stored.changes().stream()
+                                .map(step -> open(namespace, step))
+                                .toList(),
+                        stored.rollbackTo(),
+                        stored.rolledBackBy()));
     }
 
     private KeyStep open(String namespace, KeyStep step) {
@@ -94,20 +97,19 @@ public final class HistoryDecryptor {
 
     /** Compares plaintext as far as this node can decrypt it, so a value that was only resealed is no difference. */
     public Comparison compare(Side before, Side after) {
-        if (!isSealed(before.namespace()) && !isSealed(after.namespace())) {
-            return Comparison.of(before.title(), before.stored(), after.title(), after.stored());
-        }
         Comparison opened =
                 Comparison.of(before.title(), differing(before, after), after.title(), differing(after, before));
-        return SealedComparisons.marked(opened, true);
+        return SealedComparisons.marked(
+                before.parts().effectsTo(after.parts()).attachTo(opened),
+                isSealed(before.namespace()) || isSealed(after.namespace()));
     }
 
     /** The same text in the same place has the same plaintext, and need not be decrypted. */
     private Map<String, String> differing(Side side, Side other) {
         boolean isSamePlace = side.namespace().equals(other.namespace());
         Map<String, String> values = new HashMap<>();
-        side.stored().forEach((key, stored) -> {
-            if (!isSamePlace || !stored.equals(other.stored().get(key))) {
+        side.parts().values().toMap().forEach((key, stored) -> {
+            if (!isSamePlace || !stored.equals(other.parts().values().value(key))) {
                 values.put(key, openIfPossible(side.namespace(), key, stored));
             }
         });

@@ -5,10 +5,10 @@ import dev.confab.history.AuditEntry;
 import dev.confab.history.AuditPage;
 import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
+import dev.confab.history.KeyMove;
 import dev.confab.history.PastCommit;
 import dev.confab.history.PastView;
 import dev.confab.internal.history.StoredLabelSnapshots.Copy;
-import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,41 +47,11 @@ final class HistoryReads {
         return read(what, reading -> {
             Map<String, PastView> views = new LinkedHashMap<>();
             for (Map.Entry<String, Long> asked : revisions.entrySet()) {
-                views.put(asked.getKey(), at(asked.getKey(), asked.getValue(), reading));
+                NamespaceParts then = new PastParts(history, reading).at(asked.getKey(), asked.getValue());
+                views.put(asked.getKey(), PastViewAccess.VIEW.get().create(asked.getKey(), asked.getValue(), then));
             }
             return views;
         });
-    }
-
-    private PastView at(String namespace, long revision, RecordReader reading) throws IOException {
-        Optional<BeforeHole> earlier = history.look(state -> BeforeHole.of(state, namespace, revision, reading));
-        Optional<Namespace> inferred =
-                earlier.isEmpty() ? Optional.empty() : earlier.get().read(reading);
-        if (inferred.isPresent()) {
-            return PastViewAccess.VIEW.get().create(namespace, revision, inferred.get());
-        }
-        AtRevision found = history.look(historyState -> AtRevision.of(historyState, namespace, revision, reading));
-        StoredLabelSnapshots.Copy labelled = found.labelled();
-        Namespace then = labelled == null
-                ? found.present().with(reading.replaced(namespace, found.changed()))
-                : LabelSnapshotCopier.read(labelled).namespace();
-        return PastViewAccess.VIEW.get().create(namespace, revision, then);
-    }
-
-    /** @param labelled null where the index leads there; then the first commits that changed each key since */
-    private record AtRevision(Namespace present, List<Long> changed, StoredLabelSnapshots.@Nullable Copy labelled) {
-
-        static AtRevision of(HistoryState historyState, String namespace, long revision, RecordReader reading) {
-            long oldest = historyState.oldestReadable(namespace);
-            StoredLabelSnapshots.Copy labelled = revision < oldest
-                    ? historyState.labelSnapshots().copies().of(new LabelSnapshot.Place(namespace, revision))
-                    : null;
-            historyState.requireReadable(namespace, revision, labelled == null ? oldest : revision);
-            List<Long> changed =
-                    labelled == null ? historyState.index().firstChangesAfter(namespace, revision) : List.of();
-            reading.take(historyState.index(), changed);
-            return new AtRevision(historyState.latest().namespace(namespace), changed, labelled);
-        }
     }
 
     /** The commits that changed that namespace, or that key of it. */
@@ -90,8 +60,18 @@ final class HistoryReads {
             OfNamespace found =
                     history.look(historyState -> OfNamespace.of(historyState, namespace, key, range, reading));
             Part part = Part.of(range, found.revisions());
+            List<HistoryRange> holes = holesIn(range, part);
+            Map<Long, List<KeyMove>> moves = key == null
+                    ? new PastParts(history, reading).moves(namespace, part.revisions(), holes.isEmpty())
+                    : Map.of();
             List<PastCommit> commits = reading.commits(namespace, key, part.revisions(), found.rollbacks());
-            return Holes.attach(new HistoryPage(commits, part.next(), found.oldest()), holesIn(range, part));
+            for (PastCommit commit : commits) {
+                new Effects(
+                                moves.getOrDefault(commit.revision(), List.of()),
+                                reading.expiries(namespace, key, commit.revision()))
+                        .attachTo(commit);
+            }
+            return Holes.attach(new HistoryPage(commits, part.next(), found.oldest()), holes);
         });
     }
 

@@ -2,7 +2,6 @@ package dev.confab.internal.history;
 
 import dev.confab.history.PastView;
 import dev.confab.internal.access.ApiAccess;
-import dev.confab.internal.state.Namespace;
 
 /** Makes each {@link PastView}. */
 public interface PastViewAccess {
@@ -10,7 +9,9 @@ public interface PastViewAccess {
     ApiAccess<PastViewAccess> VIEW = ApiAccess.to(PastView.class);
 
     /** Returns a view of the stored text. */
-    PastView create(String name, long revision, Namespace namespace);
+    PastView create(String name, long revision, NamespaceParts parts);
+
+    NamespaceParts parts(PastView view);
 
     /** Returns the same view, read through that decryptor. */
     PastView openedBy(PastView stored, HistoryDecryptor decryptor);

@@ -1,12 +1,15 @@
 package dev.confab.internal.history;
 
 import dev.confab.gossip.wire.Head;
+import dev.confab.history.ExpiryChange;
 import dev.confab.history.PastCommit;
 import dev.confab.history.PastCommit.KeyStep;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.replica.GroupedCommit;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.ScheduleIndex;
+import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.text.Log;
 import dev.confab.model.VersionedValue;
 import java.io.IOException;
@@ -88,6 +91,16 @@ final class RecordReader implements AutoCloseable {
                     Rollbacks.rolledBackBy(rollbacks, revision, keys)));
         }
         return commits;
+    }
+
+    /** What that commit did to the expiries of the namespace, or of that key of it. */
+    List<ExpiryChange> expiries(String namespace, @Nullable String key, long revision) throws IOException {
+        return steps(read(revision), SystemNamespaces.expiry(namespace), key).stream()
+                .map(step -> new ExpiryChange(
+                        step.key(),
+                        ScheduleIndex.due(step.oldValue().orElse(null)),
+                        ScheduleIndex.due(step.newValue().orElse(null))))
+                .toList();
     }
 
     /** Those commits, whole. */

@@ -5,13 +5,17 @@ import dev.confab.history.AuditEntry;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.SystemNamespaces;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Reads the record of a commit one change at a time, so that a commit of any size needs only the memory of its largest change. */
@@ -42,13 +46,21 @@ final class RecordScan {
             InputStream first, InputStream second, RecordLocation body, Consumer<AuditChange> action)
             throws IOException {
         try {
+            Set<String> named = new HashSet<>();
+            Set<String> reordered = new TreeSet<>();
             Commit commit = CommitRecord.scan(
                     WireReader.of(first, body.length()), WireReader.of(second, body.length()), (change, before) -> {
                         if (AuditEntries.isShown(change.namespace())) {
-                            action.accept(
-                                    AuditEntries.change(change.namespace(), change.key(), before, change.value()));
+                            AuditChange shown =
+                                    AuditEntries.change(change.namespace(), change.key(), before, change.value());
+                            named.add(change.namespace());
+                            action.accept(shown);
+                        } else if (SystemNamespaces.isOrder(change.namespace())) {
+                            reordered.add(SystemNamespaces.subject(change.namespace()));
                         }
                     });
+            reordered.removeAll(named);
+            reordered.forEach(namespace -> action.accept(AuditEntries.reordering(namespace)));
             return Optional.of(AuditEntries.of(commit.revision(), commit.time(), commit.cause(), null, List.of()));
         } catch (MalformedException e) {
             throw new IOException("the record of a commit is damaged", e);

@@ -104,6 +104,19 @@ public final class KeyOrder {
         return unsorted.stream().map(this::place).sorted().map(Place::key).toList();
     }
 
+    /** As {@link #sort}, but as an application gets them without an order too: by their text, and items by their index. */
+    public List<String> arrange(Collection<String> unsorted) {
+        if (!isEmpty()) {
+            return sort(unsorted);
+        }
+        KeyGroups groups = KeyGroups.of(List.of(unsorted));
+        return unsorted.stream()
+                .map(key -> new Place(0, groups.isList(groups.of(key)) ? withPaddedIndexes(key) : key, key))
+                .sorted()
+                .map(Place::key)
+                .toList();
+    }
+
     private Place place(String key) {
         Integer rank = ranks.get(key);
         if (rank != null) {

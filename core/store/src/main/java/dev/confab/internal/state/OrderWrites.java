@@ -3,6 +3,7 @@ package dev.confab.internal.state;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Makes the assignment that stores the {@link KeyOrder} of a file, for the command that writes its values. It names all records, and
@@ -59,6 +61,19 @@ public final class OrderWrites {
                 : merging(state, namespace, merged(present, distinct));
     }
 
+    /**
+     * For a write after which the namespace has the keys {@code result}: gives those of them that are {@code named} the places that they
+     * have in the model. Empty if they get these anyway, or if the cluster stores no order.
+     */
+    public static Optional<Assignment> placing(
+            State state, String namespace, Collection<String> result, List<String> model, Collection<String> named) {
+        List<String> unplaced = KeyOrder.of(state, namespace).arrange(result);
+        List<String> placed = KeyMoves.placed(unplaced, model, named);
+        return placed.equals(unplaced) || !OrderRecords.areValidIn(state)
+                ? Optional.empty()
+                : merging(state, namespace, placed);
+    }
+
     /** Returns the assignment of those records, such as a namespace has had before. */
     public static Assignment restoring(String namespace, Map<String, String> records) {
         return new Assignment(SystemNamespaces.order(namespace), ImportMode.REPLACE, new TreeMap<>(records));
@@ -87,10 +102,12 @@ public final class OrderWrites {
         if (isStored(state, namespace, keys)) {
             return Optional.empty();
         }
-        Namespace values = state.namespace(namespace);
-        Namespace candidates = state.namespace(SystemNamespaces.candidates(namespace));
+        List<Namespace> holders = Stream.of(
+                        namespace, SystemNamespaces.candidates(namespace), SystemNamespaces.expiry(namespace))
+                .map(state::namespace)
+                .toList();
         List<String> inUse = KeyOrder.of(state, namespace).keys().stream()
-                .filter(key -> values.value(key) != null || candidates.value(key) != null)
+                .filter(key -> holders.stream().anyMatch(holder -> holder.value(key) != null))
                 .toList();
         return Optional.of(storing(state, namespace, merged(inUse, keys)));
     }

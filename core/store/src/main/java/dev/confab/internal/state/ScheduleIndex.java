@@ -126,6 +126,11 @@ public final class ScheduleIndex {
         });
     }
 
+    /** When that stored text is due; null for null. */
+    public static @Nullable Instant due(@Nullable String text) {
+        return text == null ? null : Instant.ofEpochMilli(dueOf(new VersionedValue(text, 1, 1)));
+    }
+
     /** What cannot be read is due at once, so that it is dropped. */
     static long dueOf(VersionedValue value) {
         try {

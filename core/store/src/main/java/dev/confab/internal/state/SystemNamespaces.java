@@ -169,7 +169,7 @@ public final class SystemNamespaces {
         return namespace.startsWith(CANDIDATES);
     }
 
-    static boolean isExpiry(String namespace) {
+    public static boolean isExpiry(String namespace) {
         return namespace.startsWith(EXPIRY);
     }
 

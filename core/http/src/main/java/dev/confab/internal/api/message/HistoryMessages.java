@@ -1,6 +1,8 @@
 package dev.confab.internal.api.message;
 
 import dev.confab.history.AuditChange;
+import dev.confab.history.ExpiryChange;
+import dev.confab.history.KeyMove;
 import dev.confab.internal.json.Json;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +24,35 @@ public interface HistoryMessages {
             String from,
             String to,
             @Json.Flag boolean sealed,
-            List<ChangeView> changes) {}
+            List<ChangeView> changes,
+            List<MoveView> moves,
+            List<ExpiryView> expiries) {}
+
+    record MoveView(List<String> keys, Optional<String> follows) {
+
+        public static List<MoveView> all(List<KeyMove> moves) {
+            return moves.stream()
+                    .map(move -> new MoveView(move.keys(), move.follows()))
+                    .toList();
+        }
+
+        public KeyMove toMove() {
+            return new KeyMove(keys, follows.orElse(null));
+        }
+    }
+
+    record ExpiryView(String key, Optional<Instant> before, Optional<Instant> after) {
+
+        public static List<ExpiryView> all(List<ExpiryChange> expiries) {
+            return expiries.stream()
+                    .map(change -> new ExpiryView(change.key(), change.before(), change.after()))
+                    .toList();
+        }
+
+        public ExpiryChange toChange() {
+            return new ExpiryChange(key, before.orElse(null), after.orElse(null));
+        }
+    }
 
     record CommitPage(@Json.Flag boolean sealed, List<CommitView> commits, List<Hole> holes, Optional<Long> next) {}
 
@@ -36,7 +66,9 @@ public interface HistoryMessages {
             String node,
             String reason,
             Optional<Long> rolledBackBy,
-            List<ChangeView> changes) {}
+            List<ChangeView> changes,
+            List<MoveView> moves,
+            List<ExpiryView> expiries) {}
 
     /** With {@code more} if older commits were not looked at. */
     record SharedCommits(
@@ -48,7 +80,13 @@ public interface HistoryMessages {
     record AuditView(List<AuditedCommit> commits, List<Hole> holes, Optional<Long> next) {}
 
     record AuditedCommit(
-            long revision, Instant time, String author, String node, String reason, List<AuditChange> changes) {}
+            long revision,
+            Instant time,
+            String author,
+            String node,
+            String reason,
+            List<AuditChange> changes,
+            Map<String, List<MoveView>> moves) {}
 
     record EventPage(String position, @Json.Flag boolean sealed, List<EventView> events) {}
 

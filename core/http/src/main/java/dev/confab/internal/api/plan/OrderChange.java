@@ -1,12 +1,19 @@
 package dev.confab.internal.api.plan;
 
+import dev.confab.internal.state.KeyMoves;
 import dev.confab.internal.state.KeyOrder;
+import dev.confab.internal.state.ListKeys;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * What a file does to the order of a namespace. Immutable.
@@ -40,5 +47,34 @@ public record OrderChange(Kind kind, String move) {
             }
         }
         return new OrderChange(kept.size() < file.size() || file.isEmpty() ? Kind.INSERTS : Kind.NONE, "");
+    }
+
+    /** Returns the present keys in their present order, and among them the file's new keys at their places. */
+    public static List<String> withoutMoves(Map<String, String> present, List<String> file) {
+        List<String> added =
+                file.stream().filter(key -> !present.containsKey(key)).toList();
+        List<String> keys = new ArrayList<>(
+                present instanceof SortedMap ? KeyOrder.NONE.arrange(present.keySet()) : present.keySet());
+        keys.addAll(added);
+        return KeyMoves.placed(keys, file, added);
+    }
+
+    /** Whether keys move only within the lists that have a changed key, as when an item takes the index of another. */
+    public static boolean isWithinLists(Map<String, String> present, List<String> file, Set<String> changed) {
+        Map<String, String> lists = new HashMap<>();
+        ListKeys.grouped(Stream.concat(present.keySet().stream(), file.stream())
+                        .distinct()
+                        .toList())
+                .forEach((list, keys) -> {
+                    if (!Collections.disjoint(changed, keys)) {
+                        keys.forEach(key -> lists.put(key, list));
+                    }
+                });
+        Function<Collection<String>, List<String>> folded = keys -> keys.stream()
+                .map(key -> lists.getOrDefault(key, key))
+                .distinct()
+                .toList();
+        return KeyMoves.moved(folded.apply(present.keySet()), folded.apply(file))
+                .isEmpty();
     }
 }

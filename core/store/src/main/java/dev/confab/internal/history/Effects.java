@@ -1,0 +1,56 @@
+package dev.confab.internal.history;
+
+import dev.confab.history.ExpiryChange;
+import dev.confab.history.KeyMove;
+import dev.confab.internal.concurrent.Attachments;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What differs in a namespace besides its values. It is attached to comparisons and past commits, which are released records. Immutable. */
+public record Effects(List<KeyMove> moves, List<ExpiryChange> expiries) {
+
+    public static final Effects NONE = new Effects(List.of(), List.of());
+
+    private static final Attachments<Record, Effects> ATTACHED = new Attachments<>(NONE);
+
+    public Effects {
+        moves = List.copyOf(moves);
+        expiries = List.copyOf(expiries);
+    }
+
+    public static Effects of(Record result) {
+        return ATTACHED.of(result);
+    }
+
+    /** Returns that result. */
+    public <R extends Record> R attachTo(R result) {
+        if (!isEmpty()) {
+            ATTACHED.attach(result, this);
+        }
+        return result;
+    }
+
+    public boolean isEmpty() {
+        return moves.isEmpty() && expiries.isEmpty();
+    }
+
+    /** Returns the same with new expiries that much later. */
+    public Effects delayedBy(Duration delay) {
+        return new Effects(
+                moves,
+                expiries.stream()
+                        .map(change -> new ExpiryChange(
+                                change.key(),
+                                change.before().orElse(null),
+                                change.after().map(due -> due.plus(delay)).orElse(null)))
+                        .toList());
+    }
+
+    /** A sentence for each. */
+    public List<String> sentences() {
+        return Stream.concat(moves.stream(), expiries.stream())
+                .map(Object::toString)
+                .toList();
+    }
+}

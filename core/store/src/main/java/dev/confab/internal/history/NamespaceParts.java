@@ -1,0 +1,90 @@
+package dev.confab.internal.history;
+
+import dev.confab.history.ExpiryChange;
+import dev.confab.history.KeyMove;
+import dev.confab.internal.state.KeyMoves;
+import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.OrderRecords;
+import dev.confab.internal.state.ScheduleIndex;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that an application can notice of a namespace at one revision. Immutable.
+ *
+ * @param order its {@link OrderRecords}; null if the history no longer has them
+ * @param expiries those of its temporary values; null if the history no longer has them
+ */
+public record NamespaceParts(
+        Namespace values,
+        @Nullable Namespace order,
+        @Nullable Namespace expiries) {
+
+    public static NamespaceParts of(State state, String namespace) {
+        return SystemNamespaces.isReserved(namespace)
+                ? new NamespaceParts(state.namespace(namespace), null, null)
+                : new NamespaceParts(
+                        state.namespace(namespace),
+                        OrderRecords.of(state, namespace),
+                        state.namespace(SystemNamespaces.expiry(namespace)));
+    }
+
+    /** Empty if the order is unknown. */
+    public List<String> keysInOrder() {
+        return order == null
+                ? List.of()
+                : order.keyOrder().arrange(values.values().keys());
+    }
+
+    public Effects effectsTo(NamespaceParts after) {
+        return new Effects(movesTo(after), expiriesTo(after));
+    }
+
+    /** The keys that move, and the added ones. None if the keys are sorted on both sides, or none stays. */
+    List<KeyMove> movesTo(NamespaceParts after) {
+        if (order == null || after.order == null || order.size() + after.order.size() == 0) {
+            return List.of();
+        }
+        List<String> keys = after.values.values().keys();
+        long added = keys.stream().filter(this::lacks).count();
+        if (added == keys.size() || (added == 0 && order.equals(after.order))) {
+            return List.of();
+        }
+        List<String> sequence = after.keysInOrder();
+        Set<String> moved = KeyMoves.moved(keysInOrder(), sequence);
+        List<KeyMove> moves = new ArrayList<>();
+        for (int start = 0, end = 0; start < sequence.size(); start = ++end) {
+            while (end < sequence.size() && (moved.contains(sequence.get(end)) || lacks(sequence.get(end)))) {
+                end++;
+            }
+            if (end > start) {
+                moves.add(new KeyMove(sequence.subList(start, end), start == 0 ? null : sequence.get(start - 1)));
+            }
+        }
+        return moves;
+    }
+
+    private boolean lacks(String key) {
+        return values.value(key) == null;
+    }
+
+    private List<ExpiryChange> expiriesTo(NamespaceParts after) {
+        List<ExpiryChange> changes = new ArrayList<>();
+        if (expiries != null && after.expiries != null) {
+            SortedSet<String> keys = new TreeSet<>(expiries.keys());
+            keys.addAll(after.expiries.keys());
+            for (String key : keys) {
+                changes.add(new ExpiryChange(
+                        key, ScheduleIndex.due(expiries.value(key)), ScheduleIndex.due(after.expiries.value(key))));
+            }
+        }
+        changes.removeIf(change -> change.before().equals(change.after()));
+        return changes;
+    }
+}
