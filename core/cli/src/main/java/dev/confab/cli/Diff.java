@@ -3,6 +3,10 @@ package dev.confab.cli;
 import dev.confab.history.Comparison;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
+import dev.confab.internal.api.message.HistoryMessages.ExpiryView;
+import dev.confab.internal.api.message.HistoryMessages.MoveView;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.json.Members;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
 import java.util.Collection;
@@ -12,13 +16,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What differs in one namespace. Immutable.
  *
  * @param isSealed whether no text may show its values
  */
-public record Diff(String namespace, Comparison comparison, boolean isSealed) {
+public record Diff(
+        String namespace, Comparison comparison, boolean isSealed, List<MoveView> moves, List<ExpiryView> expiries) {
     /** Returns the differences of an answer. */
     public static List<Diff> all(List<DifferenceView> views) {
         return views.stream().map(Diff::of).toList();
@@ -41,7 +48,11 @@ public record Diff(String namespace, Comparison comparison, boolean isSealed) {
             }
         }
         return new Diff(
-                view.namespace(), new Comparison(view.from(), view.to(), added, changed, removed), view.sealed());
+                view.namespace(),
+                new Comparison(view.from(), view.to(), added, changed, removed),
+                view.sealed(),
+                view.moves(),
+                view.expiries());
     }
 
     /** In the style of a unified diff, secrets hidden; empty if nothing differs. */
@@ -63,6 +74,28 @@ public record Diff(String namespace, Comparison comparison, boolean isSealed) {
         return changes;
     }
 
+    /** The members {@code moves} and {@code expiries}, for a command about one namespace. */
+    public static Members effects(Collection<Diff> differences) {
+        return Json.object(
+                "moves",
+                        differences.stream()
+                                .flatMap(diff -> diff.moves.stream())
+                                .toList(),
+                "expiries",
+                        differences.stream()
+                                .flatMap(diff -> diff.expiries.stream())
+                                .toList());
+    }
+
+    /** Whether a key that is there already changes its place. */
+    public boolean reorders() {
+        return moves.stream().anyMatch(move -> !comparison.added().keySet().containsAll(move.keys()));
+    }
+
+    public boolean isEmpty() {
+        return comparison.isEmpty() && moves.isEmpty() && expiries.isEmpty();
+    }
+
     public static int keys(Collection<Diff> differences) {
         return differences.stream()
                 .mapToInt(diff -> diff.comparison.keys().size())
@@ -73,7 +106,9 @@ public record Diff(String namespace, Comparison comparison, boolean isSealed) {
         return new Diff(
                 namespace,
                 new Comparison(from, to, comparison.added(), comparison.changed(), comparison.removed()),
-                isSealed);
+                isSealed,
+                moves,
+                expiries);
     }
 
     /** Returns this without the changed keys whose two values are the same by that test. */
@@ -83,10 +118,28 @@ public record Diff(String namespace, Comparison comparison, boolean isSealed) {
         return new Diff(
                 namespace,
                 new Comparison(comparison.from(), comparison.to(), comparison.added(), changed, comparison.removed()),
-                isSealed);
+                isSealed,
+                moves,
+                expiries);
     }
 
     private String text() {
+        String title = "--- " + comparison.from() + "\n+++ " + comparison.to() + "\n";
+        return isEmpty()
+                ? ""
+                : (comparison.isEmpty() ? title : values())
+                        + sentences(moves, expiries)
+                                .map(line -> "~" + line + "\n")
+                                .collect(Collectors.joining());
+    }
+
+    public static Stream<String> sentences(List<MoveView> moves, List<ExpiryView> expiries) {
+        return Stream.concat(
+                        moves.stream().map(MoveView::toMove), expiries.stream().map(ExpiryView::toChange))
+                .map(Object::toString);
+    }
+
+    private String values() {
         return isSealed
                 ? comparison.toText(key -> true).replace("=" + Passwords.HIDDEN + "\n", "=" + Secrets.SEALED + "\n")
                 : comparison.toText();

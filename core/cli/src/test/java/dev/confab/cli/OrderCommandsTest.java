@@ -61,7 +61,7 @@ final class OrderCommandsTest {
         git.merge("moved", "");
 
         assertThat(check.exitCode()).isOne();
-        assertThat(check.out()).isEqualTo("order of moved: a now comes before b\n1 change\n");
+        assertThat(check.out()).endsWith("+++ moved\n~a now comes after c\n1 change\n");
         assertThat(gradually.err()).contains("without --steps");
         assertThat(exported("moved")).isEqualTo("c a b");
         assertThat(node.pending()).hasSize(1);

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -140,8 +141,9 @@ public final class PlanCommand extends ClusterCommand {
         List<Diff> differences =
                 Diff.all(dryRun.differences()).stream().map(Preview::titled).toList();
         int keys = Diff.keys(differences) + view.reordered().size();
-        String moves = Escapes.lines(
-                view.reordered().entrySet().stream().map(each -> "order of " + each.getKey() + ": " + each.getValue()));
+        String moves = Escapes.lines(view.reordered().entrySet().stream()
+                .filter(each -> differences.stream().noneMatch(Diff::reorders)) // a node of 0.5.0 reports no moves
+                .map(each -> "order of " + each.getKey() + ": " + each.getValue()));
         boolean differs = keys > 0
                 || refusal.isPresent()
                 || !plan.leftToRollouts().isEmpty()
@@ -175,7 +177,16 @@ public final class PlanCommand extends ClusterCommand {
                                         "warnings",
                                         Stream.concat(view.warnings().stream(), dryRun.warnings().stream())
                                                 .toList())
-                                .with("reordered", view.reordered()))
+                                .with("reordered", view.reordered())
+                                .with(
+                                        "moves",
+                                        differences.stream()
+                                                .filter(diff -> !diff.moves().isEmpty())
+                                                .collect(Collectors.toMap(
+                                                        Diff::namespace,
+                                                        Diff::moves,
+                                                        (one, same) -> one,
+                                                        TreeMap::new))))
                 .with(RolloutNotices.ofDryRun(dryRun).without(plan.aborts()));
     }
 

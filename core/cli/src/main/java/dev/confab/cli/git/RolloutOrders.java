@@ -23,13 +23,14 @@ final class RolloutOrders {
     /**
      * Returns that write, with all namespaces of the plan so that its condition covers them; empty if none is needed.
      *
-     * @throws RefusedException if present keys would move, since they would for everybody at once
+     * @throws RefusedException if present keys would move other than within a list that changes, since they would for everybody at once
      */
     static Optional<PatchBody> ahead(SavedPlan plan, ClusterClient cluster, Consumer<String> warn) {
         Map<String, NamespacePatch> patches = new TreeMap<>();
         plan.namespaces().forEach((namespace, patch) -> {
-            Optional<List<String>> order =
-                    patch.order().filter(keys -> !keys.isEmpty() && movesNothing(namespace, keys, cluster, warn));
+            Optional<List<String>> order = patch.order()
+                    .filter(keys -> !keys.isEmpty())
+                    .flatMap(keys -> ahead(namespace, patch, cluster.valuesInOrder(namespace), warn));
             patches.put(namespace, new NamespacePatch(Optional.empty(), Optional.empty(), order));
         });
         boolean hasOrder =
@@ -37,16 +38,21 @@ final class RolloutOrders {
         return hasOrder ? Optional.of(new PatchBody(patches)) : Optional.empty();
     }
 
-    private static boolean movesNothing(
-            String namespace, List<String> keys, ClusterClient cluster, Consumer<String> warn) {
-        OrderChange.Kind kind =
-                OrderChange.of(cluster.valuesInOrder(namespace), keys).kind();
-        if (kind == OrderChange.Kind.MOVES) {
+    private static Optional<List<String>> ahead(
+            String namespace, NamespacePatch patch, Map<String, String> present, Consumer<String> warn) {
+        List<String> keys = patch.order().orElseThrow();
+        OrderChange.Kind kind = OrderChange.of(present, keys).kind();
+        if (kind == OrderChange.Kind.FIRST) {
+            warn.accept("the keys of " + namespace + " stay sorted; only apply without --steps stores their order");
+            return Optional.empty();
+        } else if (kind != OrderChange.Kind.MOVES) {
+            return Optional.of(keys);
+        } else if (!OrderChange.isWithinLists(present, keys, patch.newValues().keySet())) {
             throw new RefusedException("the plan changes the order of the keys of " + namespace
                     + ", which a rollout cannot; apply that change first, without --steps");
-        } else if (kind == OrderChange.Kind.FIRST) {
-            warn.accept("the keys of " + namespace + " stay sorted; only apply without --steps stores their order");
         }
-        return kind != OrderChange.Kind.FIRST;
+        warn.accept("within the items of lists of " + namespace + ", keys keep their present order;"
+                + " after the rollout, plan again and apply without --steps to store that of the file");
+        return Optional.of(OrderChange.withoutMoves(present, keys));
     }
 }

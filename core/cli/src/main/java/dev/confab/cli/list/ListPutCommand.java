@@ -15,12 +15,18 @@ import dev.confab.format.ConfigFile;
 import dev.confab.format.FormatLimits;
 import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
 import dev.confab.internal.api.message.WriteMessages.ChangeBody;
+import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
+import dev.confab.internal.api.message.WriteMessages.PatchBody;
 import dev.confab.internal.api.message.WriteMessages.TransactionBody;
+import dev.confab.internal.api.message.WriteMessages.WriteView;
+import dev.confab.internal.api.plan.OrderChange;
+import dev.confab.internal.text.ValueSyntax;
 import dev.confab.internal.write.ClientLists;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +66,9 @@ final class ListPutCommand extends WriteCommand {
 
     @Option(names = "--empty", description = "Make it a list without items.")
     private boolean isEmpty;
+
+    @Option(names = "--escape", description = "As for put: readers take each $${name} for text.")
+    private boolean isEscaping;
 
     @Option(
             names = "--for",
@@ -103,11 +112,14 @@ final class ListPutCommand extends WriteCommand {
         sealed.check(cluster, namespace);
         cluster.requireList(namespace, name);
         WindowsArguments.warn(program(), items, "--file");
-        Map<String, String> values = file == null ? ClientLists.flattened(name, items) : read(file);
+        Map<String, String> values = file == null ? new TreeMap<>(ClientLists.flattened(name, items)) : read(file);
+        values.replaceAll((key, value) -> isEscaping ? ValueSyntax.escape(value) : value);
         SealedOption.warnOfSealedTexts(program(), cluster, namespace, values);
         Map<String, @Nullable String> changes =
                 new TreeMap<>(cluster.sealIfNeeded(namespace, values, false).checked(false));
         changes.put(ClientLists.whole(name), null);
+        Optional<Map<String, List<String>>> order =
+                file == null ? Optional.empty() : order(cluster, List.copyOf(values.keySet()));
         if (steps != null) {
             Map<String, CandidatesBody> candidates = Map.of(namespace, new CandidatesBody(changes));
             return startRollout(cluster, options.addTo(request("POST", "rollouts"), candidates, steps));
@@ -121,13 +133,39 @@ final class ListPutCommand extends WriteCommand {
                 value == null)));
         Optional<String> time =
                 Optional.ofNullable(effectiveAt).map(PastMoment::instant).map(Instant::toString);
-        ApiRequest write = request("POST", "transactions").withBody(new TransactionBody(List.of(), body, false, time));
+        ApiRequest write =
+                request("POST", "transactions").withBody(new TransactionBody(List.of(), body, false, time, order));
         return report(cluster, cluster.write(write, List.of(namespace)));
+    }
+
+    /** Returns the order for the write itself. An order cannot expire or wait, so then only the places of new keys are stored, ahead. */
+    private Optional<Map<String, List<String>>> order(ClusterClient cluster, List<String> keys) {
+        if (!cluster.keepsOrder()) {
+            return Optional.empty();
+        } else if (steps == null && expiresAfter == null && effectiveAt == null) {
+            return Optional.of(Map.of(namespace, keys));
+        }
+        Map<String, String> present = cluster.valuesInOrder(namespace);
+        present.keySet().removeIf(key -> !ClientLists.isIn(name, key));
+        OrderChange.Kind kind = OrderChange.of(present, keys).kind();
+        if (kind == OrderChange.Kind.MOVES || kind == OrderChange.Kind.FIRST) {
+            program()
+                    .warn(
+                            "the present keys of " + name
+                                    + " keep their order; only list put without --for, --at and --steps stores that of the file");
+        }
+        if (!present.keySet().containsAll(keys)) {
+            var patch = new NamespacePatch(
+                    Optional.empty(), Optional.empty(), Optional.of(OrderChange.withoutMoves(present, keys)));
+            cluster.send(
+                    request("PATCH", "namespaces").withBody(new PatchBody(Map.of(namespace, patch))), WriteView.class);
+        }
+        return Optional.empty();
     }
 
     private Map<String, String> read(Path from) {
         byte[] bytes = TextInput.bytes(from, program().console().in());
-        Map<String, String> values = new TreeMap<>(
+        Map<String, String> values = new LinkedHashMap<>(
                 ConfigFile.parse(from.toString(), bytes, TextInput.format(from, null), FormatLimits.DEFAULTS));
         values.keySet().removeIf(key -> !ClientLists.isIn(name, key));
         if (values.isEmpty()) {

@@ -57,12 +57,13 @@ public final class DiffCommand extends ClusterCommand {
         Report report = Report.done(
                 Diff.text(List.of(diff)),
                 Json.object(
-                        "from",
-                        diff.comparison().from(),
-                        "to",
-                        diff.comparison().to(),
-                        "changes",
-                        Diff.json(List.of(diff))));
+                                "from",
+                                diff.comparison().from(),
+                                "to",
+                                diff.comparison().to(),
+                                "changes",
+                                Diff.json(List.of(diff)))
+                        .withAll(Diff.effects(List.of(diff))));
         return report.with(RolloutNotices.of(cluster, other == null ? List.of(namespace) : List.of(namespace, other)));
     }
 

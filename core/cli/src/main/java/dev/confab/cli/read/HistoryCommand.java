@@ -2,6 +2,7 @@ package dev.confab.cli.read;
 
 import dev.confab.access.AccessMode;
 import dev.confab.cli.ClusterCommand;
+import dev.confab.cli.Diff;
 import dev.confab.cli.Report;
 import dev.confab.cli.Secrets;
 import dev.confab.cli.Table;
@@ -103,8 +104,9 @@ public final class HistoryCommand extends ClusterCommand {
                 .orElse("");
         rows(
                 List.of(commit.revision(), inSeconds(commit.time()), commit.author(), commit.reason() + note),
-                steps.stream()
-                        .map(step -> secrets.sentence(step.key(), step.before(), step.after()))
+                Stream.concat(
+                                steps.stream().map(step -> secrets.sentence(step.key(), step.before(), step.after())),
+                                Diff.sentences(commit.moves(), commit.expiries()))
                         .toList());
         return Json.copyOf(commit)
                 .with(
@@ -117,7 +119,12 @@ public final class HistoryCommand extends ClusterCommand {
     private Members entry(AuditedCommit entry) {
         rows(
                 List.of(entry.revision(), inSeconds(entry.time()), entry.author(), entry.reason()),
-                entry.changes().stream().map(HistoryCommand::sentence).toList());
+                Stream.concat(
+                                entry.changes().stream().map(HistoryCommand::sentence),
+                                entry.moves().entrySet().stream()
+                                        .flatMap(moves -> Diff.sentences(moves.getValue(), List.of())
+                                                .map(line -> moves.getKey() + " " + line)))
+                        .toList());
         return Json.copyOf(entry)
                 .with(
                         "changes",
@@ -159,7 +166,7 @@ public final class HistoryCommand extends ClusterCommand {
     /** A row for each key; the first one also says who, when and why. */
     private void rows(List<Object> cause, List<String> sentences) {
         int shown = Math.min(sentences.size(), KEYS_SHOWN);
-        table.row(Stream.concat(cause.stream(), Stream.of(shown == 0 ? "" : sentences.get(0)))
+        table.row(Stream.concat(cause.stream(), Stream.of(shown == 0 ? "(no key changed or moved)" : sentences.get(0)))
                 .toArray());
         for (int i = 1; i < shown; i++) {
             table.row("", "", "", "", sentences.get(i));

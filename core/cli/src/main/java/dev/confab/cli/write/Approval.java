@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Shows what a command would change, asks before it changes more than one key, and writes exactly what it showed. Used once. */
+/** Shows what a command would change, asks before it changes more than one key or moves any, and writes exactly what it showed. Used once. */
 public final class Approval {
 
     /** How often a write is planned while others keep changing its namespace. */
@@ -44,7 +44,7 @@ public final class Approval {
     public Written write(ClusterClient cluster, ConfabCommand program, String namespace, ApiRequest write) {
         for (int attempt = 1; ; attempt++) {
             Preview preview = Preview.of(cluster, write);
-            if (isAsked(preview.differences())) {
+            if (isAsked(program, preview.differences())) {
                 show(program, preview);
                 cluster.sync();
                 return writeApproved(cluster, program, List.of(namespace), write, preview);
@@ -94,22 +94,32 @@ public final class Approval {
     private void show(ConfabCommand program, Preview preview) {
         List<Diff> differences = preview.differences();
         Console console = program.console();
-        boolean isAsked = isAsked(differences);
+        boolean isAsked = isAsked(program, differences);
         if (!program.isJson()) {
             console.out().print(Diff.text(differences));
             console.out().flush();
-        } else if (isAsked) {
+        } else if (isAsked || reorders(differences)) {
             console.err().print(Diff.text(differences)); // out is for JSON alone
         }
         if (isAsked) {
             console.err().print(preview.rollouts().text());
             int keys = Diff.keys(differences);
-            confirm(console, "this changes " + keys + " keys", "Change " + keys + " keys?");
+            confirm(
+                    console,
+                    "this changes " + keys + " keys",
+                    keys > 1 ? "Change " + keys + " keys?" : "Change the order of the keys?");
         }
     }
 
-    private boolean isAsked(Collection<Diff> differences) {
-        return !isGiven && Diff.keys(differences) > 1;
+    /** Moves alone do not stop a script. */
+    private boolean isAsked(ConfabCommand program, Collection<Diff> differences) {
+        return !isGiven
+                && (Diff.keys(differences) > 1
+                        || (reorders(differences) && program.console().isTerminal()));
+    }
+
+    private static boolean reorders(Collection<Diff> differences) {
+        return differences.stream().anyMatch(Diff::reorders);
     }
 
     /**

@@ -41,7 +41,7 @@ public final class DryRunReport {
                                 Diff.json(differences),
                                 "refusal",
                                 refusal.map(Failure::message)))
-                .with("", Json.object("plan", dryRun.plan()))
+                .with("", Json.object("plan", dryRun.plan()).withAll(Diff.effects(differences)))
                 .withWarnings(dryRun.warnings());
         return (refusal.isEmpty() && dryRun.mayBeDenied()
                         ? report.with(

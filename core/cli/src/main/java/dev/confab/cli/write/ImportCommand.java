@@ -82,6 +82,8 @@ public final class ImportCommand extends WriteCommand {
                 ConfigFile.parse(file.toString(), bytes, its, FormatLimits.DEFAULTS, profiles.toArray(String[]::new));
         if (!profiles.isEmpty()) {
             warnOfUnknownProfiles(ConfigFile.profiles(file.toString(), bytes, its, FormatLimits.DEFAULTS));
+            ProfileOrder.warning(ConfigFile.parse(file.toString(), bytes, its, FormatLimits.DEFAULTS), values)
+                    .ifPresent(program()::warn);
         }
         if (values.isEmpty()) {
             throw new RefusedException(

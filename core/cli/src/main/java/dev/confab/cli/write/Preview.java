@@ -29,14 +29,14 @@ public record Preview(String position, long revision, List<Diff> differences, Ro
         return diff.titled(diff.comparison().from(), diff.comparison().to().replaceFirst(" \\(dry run\\)$", ""));
     }
 
-    /** Whether both change the same keys from and to the same values, and abort the same rollouts. */
+    /** Whether both change the same keys from and to the same values and places, and abort the same rollouts. */
     boolean hasEffectOf(Preview other) {
         return changes().equals(other.changes()) && rollouts.abortedIds().equals(other.rollouts.abortedIds());
     }
 
     private List<Diff> changes() {
         return differences.stream()
-                .filter(diff -> !diff.comparison().isEmpty())
+                .filter(diff -> !diff.isEmpty())
                 .map(diff -> diff.titled("", ""))
                 .toList();
     }
