@@ -3,14 +3,13 @@ package dev.confab;
 import dev.confab.history.Comparison;
 import dev.confab.history.PastView;
 import dev.confab.internal.history.Effects;
-import dev.confab.internal.history.PastViewAccess;
-import dev.confab.internal.history.RollbackNote;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.OrderRecords;
 import dev.confab.internal.state.OrderWrites;
+import dev.confab.internal.state.OutcomeWarnings;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.write.Encryption;
@@ -21,17 +20,14 @@ import dev.confab.model.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -169,16 +165,18 @@ public final class Rollback {
         State present = node.replica().state();
         Encryption encryption = context.encryption();
         List<Comparison> differences = new ArrayList<>();
-        Map<String, PastView> pasts = pasts();
-        Map<String, Comparison> rehearsed = context.dryRun(
-                        new Command.Assign(List.of(), command(pasts).assignments()))
-                .differences();
-        pasts.forEach((name, then) -> {
-            SortedMap<String, String> now = only(present.namespace(name).toMap(), name);
-            Comparison values = new WriteDifferences(present, name, encryption)
-                    .ofRestored(then.toString(), now, only(then.toMap(), name));
-            differences.add(Effects.of(rehearsed.getOrDefault(name, values)).attachTo(values));
-        });
+        List<RollbackPart> all = readParts();
+        Command unconditional = new Command.Assign(List.of(), command(all).assignments());
+        Map<String, Comparison> rehearsed = context.dryRun(unconditional).differences();
+        for (RollbackPart part : all) {
+            PastView then = part.then();
+            SortedMap<String, String> now =
+                    part.only(present.namespace(then.name()).toMap());
+            Comparison values = new WriteDifferences(present, then.name(), encryption)
+                    .ofRestored(then.toString(), now, part.only(then.toMap()));
+            differences.add(
+                    Effects.of(rehearsed.getOrDefault(then.name(), values)).attachTo(values));
+        }
         return new RollbackPreview(present.revision(), differences);
     }
 
@@ -190,8 +188,10 @@ public final class Rollback {
      *     more, by limits or by rules
      */
     public CompletableFuture<Outcome> commit() {
-        Command command = command();
-        return node.calls().answer(() -> context.write(command));
+        List<RollbackPart> all = readParts();
+        Command command = command(all);
+        List<String> warnings = warnings(all);
+        return node.calls().answer(() -> context.write(command).thenApply(outcome -> warned(outcome, warnings)));
     }
 
     /**
@@ -199,32 +199,31 @@ public final class Rollback {
      * #preview} does.
      */
     public DryRun dryRun() {
-        return context.dryRun(command());
+        List<RollbackPart> all = readParts();
+        DryRun dryRun = context.dryRun(command(all));
+        dryRun.outcome().ifPresent(outcome -> warned(outcome, warnings(all)));
+        return dryRun;
     }
 
-    private Command command() {
-        return command(pasts());
-    }
-
-    private Command.Assign command(Map<String, PastView> pasts) {
+    private Command.Assign command(List<RollbackPart> all) {
         List<Condition> conditions = new ArrayList<>();
         List<Assignment> assignments = new ArrayList<>();
         SortedMap<String, @Nullable String> notes = new TreeMap<>();
-        pasts.forEach((name, then) -> {
+        for (RollbackPart part : all) {
+            String name = part.then().name();
             if (unchangedSince >= 0) {
                 conditions.add(new Condition.Unchanged(name, unchangedSince));
             }
-            assignments.add(assignment(name, then));
+            assignments.add(part.values());
             if (!SystemNamespaces.isReserved(name)) {
-                int keys = isWhole(name) ? 0 : Math.max(1, keysOf(name).size());
-                notes.put(name, new RollbackNote(then.revision(), keys).text());
-                if (keys == 0) {
-                    addOrder(name, then.revision(), conditions, assignments);
+                notes.put(name, part.note().text());
+                if (part.isWhole()) {
+                    addOrder(name, part.then().revision(), conditions, assignments);
                 } else {
-                    addPlaces(name, then, conditions, assignments);
+                    addPlaces(part, conditions, assignments);
                 }
             }
-        });
+        }
         assignments.add(new Assignment(SystemNamespaces.ROLLBACKS, ImportMode.MERGE, notes));
         return new Command.Assign(conditions, assignments);
     }
@@ -238,54 +237,29 @@ public final class Rollback {
     }
 
     /** The order is written whole, so it must still be the one that this node has. */
-    private void addPlaces(String name, PastView then, List<Condition> conditions, List<Assignment> assignments) {
+    private void addPlaces(RollbackPart part, List<Condition> conditions, List<Assignment> assignments) {
         State present = node.replica().state();
-        Set<String> restored = new HashSet<>(only(then.toMap(), name).keySet());
-        Set<String> result = new HashSet<>(present.namespace(name).keys());
-        result.removeIf(selector(name));
-        result.addAll(restored);
-        restored.addAll(places.getOrDefault(name, Set.of()));
-        List<String> model = PastViewAccess.VIEW.get().parts(then).keysInOrder();
-        OrderWrites.placing(present, name, result, model, restored).ifPresent(order -> {
+        part.order(present).ifPresent(order -> {
             assignments.add(order);
             long seen = unchangedSince < 0 ? present.revision() : Math.min(unchangedSince, present.revision());
             conditions.add(new Condition.Unchanged(order.namespace(), seen));
         });
     }
 
-    private Assignment assignment(String name, PastView then) {
-        SortedMap<String, @Nullable String> values = new TreeMap<>(only(then.toMap(), name));
-        keysOf(name).forEach(key -> values.putIfAbsent(key, null));
-        return new Assignment(name, isWhole(name) ? ImportMode.REPLACE : ImportMode.MERGE, values);
-    }
-
-    private SortedMap<String, String> only(SortedMap<String, String> all, String name) {
-        SortedMap<String, String> some = new TreeMap<>(all);
-        some.keySet().removeIf(selector(name).negate());
-        return some;
-    }
-
-    /** Accepts the keys whose values are rolled back. */
-    private Predicate<String> selector(String name) {
-        Set<String> keys = keysOf(name);
-        List<String> lists = keys.stream()
-                .map(ListKeys::listOfWhole)
-                .filter(Objects::nonNull)
+    private List<String> warnings(List<RollbackPart> all) {
+        return all.stream()
+                .flatMap(part -> part.warning(node.replica().state()).stream())
                 .toList();
-        return isWhole(name)
-                ? key -> true
-                : key -> keys.contains(key) || lists.stream().anyMatch(list -> ListKeys.isIn(list, key));
     }
 
-    private Set<String> keysOf(String name) {
-        return parts.getOrDefault(name, Set.of());
+    private static Outcome warned(Outcome outcome, List<String> warnings) {
+        if (outcome instanceof Outcome.Committed) {
+            OutcomeWarnings.attach(outcome, warnings);
+        }
+        return outcome;
     }
 
-    private boolean isWhole(String name) {
-        return parts.containsKey(name) ? keysOf(name).isEmpty() : !places.containsKey(name);
-    }
-
-    private Map<String, PastView> pasts() {
+    private List<RollbackPart> readParts() {
         ToLongFunction<String> revisionOf = past;
         if (revisionOf == null || (parts.isEmpty() && places.isEmpty())) {
             throw new IllegalStateException(
@@ -300,6 +274,13 @@ public final class Rollback {
             }
         });
         places.keySet().forEach(name -> revisions.computeIfAbsent(name, revisionOf::applyAsLong));
-        return node.history().at(revisions);
+        return node.history().at(revisions).values().stream().map(this::part).toList();
+    }
+
+    private RollbackPart part(PastView then) {
+        Set<String> keys = parts.getOrDefault(then.name(), Set.of());
+        boolean isOnlyPlaced = !parts.containsKey(then.name()) && places.containsKey(then.name());
+        return new RollbackPart(
+                then, keys.isEmpty() && !isOnlyPlaced ? null : keys, places.getOrDefault(then.name(), Set.of()));
     }
 }

@@ -5,8 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.format.ConfigFormat;
 import dev.confab.history.AuditChange;
+import dev.confab.history.Comparison;
 import dev.confab.history.HistoryOptions;
 import dev.confab.history.HistoryRange;
+import dev.confab.history.KeyMove;
+import dev.confab.history.PastCommit;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
 import dev.confab.settings.Setting;
@@ -18,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,6 +83,46 @@ final class FileOrderTest {
         assertThat(exported()).isEqualTo("b a c");
         assertThat(shop().toMap().keySet()).containsExactly("rules.a", "rules.b", "rules.c");
         assertThat(confab.namespaces()).containsExactly("shop");
+    }
+
+    @Test
+    void shouldCompareTheOrderAndExpiriesOfTwoNamespaces() {
+        write("b a");
+        confab.map("copy").importValues(file("a b"), ImportMode.REPLACE).join();
+        confab.map("copy").put("rules.a", "v", Duration.ofHours(1)).join();
+
+        Comparison diff = confab.diff("shop", "copy");
+
+        assertThat(diff.isEmpty()).isTrue();
+        assertThat(diff.toText()).contains("\n~rules.a now comes first\n~rules.a is temporary until 20");
+    }
+
+    @Test
+    void shouldDateTheExpiryOfADryRunFromNowAndNotFromTheLastCommit() {
+        write("a");
+        Instant committed = Instant.now();
+        await().until(() -> Instant.now().isAfter(committed.plusMillis(50)));
+
+        DryRun dryRun = confab.transaction()
+                .put("shop", "rules.a", "t", Duration.ofHours(1))
+                .dryRun();
+
+        assertThat(dryRun.differences().get("shop").expiries().get(0).after().orElseThrow())
+                .isAfter(committed.plusMillis(40).plus(Duration.ofHours(1)));
+    }
+
+    @Test
+    void shouldGiveKeysTheirPlacesBackAndLeaveTheirValues() {
+        long before = write("c b a").revision();
+        write("a c b");
+        shop().put("rules.a", "later").join();
+        Rollback rollback = confab.rollback().places("shop", "rules.a").to(before);
+
+        assertThat(rollback.preview().isEmpty()).isFalse();
+        rollback.commit().join();
+
+        assertThat(exported()).isEqualTo("c b a");
+        assertThat(shop().toMap()).containsEntry("rules.a", "later");
     }
 
     @Test
@@ -158,6 +202,13 @@ final class FileOrderTest {
 
         assertThat(exported()).isEqualTo("c b a");
         confab.awaitHistory(PATIENCE);
+        assertThat(shop().history(HistoryRange.last(5)).commits())
+                .flatMap(PastCommit::moves)
+                .hasSize(1);
+        assertThat(shop().diff(first, confab.head().revision()).toText()).contains("~rules.c now comes first");
+        confab.rollback().keys("shop", "rules.c").to(first).commit().join();
+        assertThat(exported()).isEqualTo("b a c");
+        write("c b a");
         shop().rollback().to(first).commit().join();
         assertThat(exported()).isEqualTo("b a c");
     }
@@ -172,6 +223,10 @@ final class FileOrderTest {
             write("c b a x" + i);
         }
 
+        assertThat(shop().diff("good").moves())
+                .map(KeyMove::toString)
+                .containsExactly("rules.c now comes first", "rules.x5 now comes after rules.a");
+        assertThat(shop().diff("sorted").moves()).flatMap(KeyMove::keys).hasSize(3);
         shop().rollback().to("good").commit().join();
         assertThat(exported()).isEqualTo("b a c");
         shop().rollback().to("sorted").commit().join();

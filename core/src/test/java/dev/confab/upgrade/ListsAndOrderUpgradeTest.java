@@ -73,6 +73,13 @@ final class ListsAndOrderUpgradeTest {
                 .singleElement()
                 .asString()
                 .contains("order");
+        long beforeRemoval = map.remove("a").join().revision() - 1;
+        node.rollback()
+                .keys("app", "a")
+                .places("app", "z")
+                .to(beforeRemoval)
+                .commit()
+                .join();
         hosts.put(List.of("a", "b", "c")).join();
         hosts.put(List.of("x", "y")).join();
         assertThatThrownBy(() -> hosts.put(List.of("t"), Duration.ofHours(1)).join())

@@ -103,6 +103,79 @@ final class OrderCommandsTest {
         assertThat(exported("steps")).isEqualTo("z m a");
     }
 
+    @Test
+    void shouldRollOutTheRemovalOfARouteWhoseSuccessorHasItsFieldsInAnotherOrder() {
+        git.write("gate.yml", "{z: 1, routes: [{id: old, uri: a, path: b}, {id: shop, path: c, uri: d}], a: 1}")
+                .merge("gate", "");
+        String before = exported("gate");
+
+        Ended moved = git.write("gate.yml", "{routes: [{id: shop, path: c, uri: d}], z: 1, a: 1}")
+                .merge("gate", GRADUALLY);
+        Ended started = git.write("gate.yml", "{z: 1, routes: [{id: shop, log: x, path: c, uri: d}], a: 1}")
+                .merge("gate", GRADUALLY);
+
+        assertThat(moved.err()).contains("which a rollout cannot");
+        assertThat(started.err()).contains("plan again and apply without --steps");
+        assertThat(exported("gate")).isEqualTo(before);
+        assertThat(git.run("rollout show " + started.out()).out())
+                .contains("~routes[0].log now comes after routes[0].id");
+        node.rollout(started.out().strip()).promote().join();
+        git.merge("gate", "");
+        assertThat(exported("gate")).isEqualTo("z routes[0].id routes[0].log routes[0].path routes[0].uri a");
+    }
+
+    @Test
+    void shouldAskBeforeAMoveAtATerminalAndPrintItInAScript() {
+        git.write("ask.yml", "{b: 1, a: 1}").run("import ask ~/config/ask.yml --yes");
+        long before = node.head().revision();
+        git.write("ask.yml", "{a: 1, b: 1}");
+        String file = git.home().resolve("config/ask.yml").toString();
+
+        Ended declined = ShopCluster.run("n\n", true, git.environment(), "import", "ask", file);
+
+        assertThat(declined.err()).contains("Change the order of the keys?");
+        assertThat(exported("ask")).isEqualTo("b a");
+        assertThat(git.run("import ask ~/config/ask.yml").out()).contains("~a now comes first", "committed");
+        assertThat(git.run("history ask").out()).contains("a now comes first");
+        assertThat(git.run("history").out()).contains("ask a now comes first");
+        assertThat(git.run("diff ask " + before).out()).contains("~a now comes first");
+        assertThat(git.run("diff ask " + before + " --json").out())
+                .contains("\"changes\":[]", "\"moves\":[{\"keys\":[\"a\"]}]");
+    }
+
+    @Test
+    void shouldSayThatAProfilesRuleComesBehindTheBasesUntilThatIsMoved() {
+        String profile = "\n---\nspring.config.activate.on-profile: prod\n";
+        String line = "import profiled ~/config/app.yml --profile prod --dry-run";
+
+        assertThat(git.write("app.yml", "rules: {'[/**]': all}" + profile + "rules: {'[/admin]': admin}")
+                        .run(line)
+                        .err())
+                .contains("rules[/admin] of the profile comes after rules[/**]");
+        assertThat(git.write("app.yml", "routes.all.path: /**" + profile + "routes.admin.path: /admin")
+                        .run(line)
+                        .err())
+                .contains("routes.admin.path of the profile comes after routes.all.path");
+        assertThat(git.write(
+                                "app.yml",
+                                "db: {user: a}" + profile + "db.url: b\nrules: {'[/admin]': admin, '[/**]': all}")
+                        .run(line)
+                        .err())
+                .doesNotContain("comes after", "expected");
+    }
+
+    @Test
+    void shouldLeaveTheOrderOfAListThatComesBackAndPlaceTheNewKeysOfTheTemporaryOne() {
+        git.write("later.yml", "chains: [{z: 1, a: 1}]").run("import later ~/config/later.yml --yes");
+
+        Ended put = git.write("later.yml", "chains: [{a: 2, z: 2}, {y: '${x}', b: 2}]")
+                .run("list put later chains --file ~/config/later.yml --for 1h --escape");
+
+        assertThat(put.err()).contains("keep their order");
+        assertThat(exported("later")).contains("chains[1].y chains[1].b").matches(".*0].z .*0].a.*");
+        assertThat(node.map("later").toMap()).containsEntry("chains[1].y", "$${x}");
+    }
+
     private String exported(String namespace) {
         return git.run("export " + namespace).out().replaceAll("=.*\n", " ").strip();
     }

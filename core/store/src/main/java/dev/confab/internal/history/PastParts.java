@@ -17,9 +17,15 @@ record PastParts(HistoryStateAccess history, RecordReader reading) {
     NamespaceParts at(String namespace, long revision) throws IOException {
         Namespace values = valuesAt(namespace, revision);
         NamespaceParts present = present(namespace);
+        Namespace order = partAt(present.order(), SystemNamespaces.order(namespace), revision);
+        LabelSnapshot.Place place = new LabelSnapshot.Place(namespace, revision);
+        // A label keeps the order too, so one without it is from before the first.
+        boolean wasSorted = order == null
+                && present.order() != null
+                && history.look(state -> state.labelSnapshots().copies().of(place) != null);
         return new NamespaceParts(
                 values,
-                partAt(present.order(), SystemNamespaces.order(namespace), revision),
+                wasSorted ? Namespace.of(Map.of()) : order,
                 partAt(present.expiries(), SystemNamespaces.expiry(namespace), revision));
     }
 

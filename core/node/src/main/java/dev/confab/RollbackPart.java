@@ -1,0 +1,97 @@
+package dev.confab;
+
+import dev.confab.history.PastView;
+import dev.confab.internal.history.NamespaceParts;
+import dev.confab.internal.history.PastViewAccess;
+import dev.confab.internal.history.RollbackNote;
+import dev.confab.internal.state.Assignment;
+import dev.confab.internal.state.ListKeys;
+import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.OrderWrites;
+import dev.confab.internal.state.State;
+import dev.confab.internal.text.NameList;
+import dev.confab.model.ImportMode;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a {@link Rollback} does to one namespace. Immutable.
+ *
+ * @param keys those that get their values and places back; null for the whole namespace
+ * @param places more keys that get their places back
+ */
+record RollbackPart(PastView then, @Nullable Set<String> keys, Set<String> places) {
+
+    boolean isWhole() {
+        return keys == null;
+    }
+
+    /** Returns those of the values that it rolls back. */
+    SortedMap<String, String> only(SortedMap<String, String> values) {
+        SortedMap<String, String> some = new TreeMap<>(values);
+        some.keySet().removeIf(selector().negate());
+        return some;
+    }
+
+    Assignment values() {
+        SortedMap<String, @Nullable String> values = new TreeMap<>(only(then.toMap()));
+        if (keys != null) {
+            keys.forEach(key -> values.putIfAbsent(key, null));
+        }
+        return new Assignment(then.name(), isWhole() ? ImportMode.REPLACE : ImportMode.MERGE, values);
+    }
+
+    RollbackNote note() {
+        return new RollbackNote(then.revision(), keys == null ? 0 : Math.max(1, keys.size()));
+    }
+
+    /** For some keys: the order that gives them their places, unless they get these anyway. */
+    Optional<Assignment> order(State present) {
+        Set<String> restored = new HashSet<>(only(then.toMap()).keySet());
+        Set<String> result = new HashSet<>(present.namespace(then.name()).keys());
+        result.removeIf(selector());
+        result.addAll(restored);
+        restored.addAll(places);
+        return OrderWrites.placing(present, then.name(), result, past().keysInOrder(), restored);
+    }
+
+    /** No command can bring an expiry back. */
+    Optional<String> warning(State present) {
+        NamespaceParts past = past();
+        Namespace now = present.namespace(then.name());
+        List<String> temporary = Stream.ofNullable(past.expiries())
+                .flatMap(expiries -> expiries.keys().stream())
+                .filter(selector())
+                .filter(key -> !Objects.equals(past.values().value(key), now.value(key)))
+                .toList();
+        return temporary.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        then + " had temporary values, which come back as permanent ones: " + NameList.of(temporary)
+                                + "; to get the values beneath them, roll back to before they were put");
+    }
+
+    private NamespaceParts past() {
+        return PastViewAccess.VIEW.get().parts(then);
+    }
+
+    private Predicate<String> selector() {
+        Set<String> named = keys;
+        if (named == null) {
+            return key -> true;
+        }
+        List<String> lists = named.stream()
+                .map(ListKeys::listOfWhole)
+                .filter(Objects::nonNull)
+                .toList();
+        return key -> named.contains(key) || lists.stream().anyMatch(list -> ListKeys.isIn(list, key));
+    }
+}
