@@ -351,7 +351,7 @@ paths:
     post:
       operationId: revert
       summary: Undoes one commit in all its namespaces.
-      description: Its keys and lists get their values from before it, even if they were changed since. Schemas stay.
+      description: Its keys and lists get their values and places from before it, even if they were changed since. Schemas and expiries do not come back.
       parameters: [{name: revision, in: query, required: true, schema: {$ref: '#/components/schemas/Moment'}, description: It must have changed this namespace.},
                    {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
                    {$ref: '#/components/parameters/IfMatch'}]

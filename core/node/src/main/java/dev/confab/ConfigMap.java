@@ -248,7 +248,7 @@ public final class ConfigMap extends ConfigView {
     public CompletableFuture<ImportResult> importValues(Map<String, String> values, ImportMode mode) {
         NamespaceImport imported = new NamespaceImport(node, name, mode, values);
         return node.calls()
-                .answer(() -> imported.write(context), outcome -> ImportResult.of(replica, outcome, imported.values()));
+                .answer(() -> imported.write(context), outcome -> ImportResult.of(replica, outcome, imported));
     }
 
     /**
@@ -267,7 +267,7 @@ public final class ConfigMap extends ConfigView {
             requireYoungerThan(bound);
         }
         return new NamespaceImport(node, name, mode, read(file, mode, FormatLimits.DEFAULTS, profiles))
-                .preview(node.reads().stableState());
+                .preview(node.reads().stableState(), context);
     }
 
     private Map<String, String> read(Path file, ImportMode mode, FormatLimits limits, String... profiles) {

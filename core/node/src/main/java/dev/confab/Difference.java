@@ -1,8 +1,12 @@
 package dev.confab;
 
+import dev.confab.history.ExpiryChange;
+import dev.confab.history.KeyMove;
+import dev.confab.internal.history.Effects;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.model.ImportMode;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -53,6 +57,17 @@ public record Difference(
         return new Difference(added, changed, removed);
     }
 
+    /** As {@link dev.confab.history.Comparison#moves}. */
+    public List<KeyMove> moves() {
+        return Effects.of(this).moves();
+    }
+
+    /** As {@link dev.confab.history.Comparison#expiries}. */
+    public List<ExpiryChange> expiries() {
+        return Effects.of(this).expiries();
+    }
+
+    /** Whether no value changes. There may still be {@link #moves} and {@link #expiries}. */
     public boolean isEmpty() {
         return added.isEmpty() && changed.isEmpty() && removed.isEmpty();
     }

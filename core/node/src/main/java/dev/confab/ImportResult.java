@@ -1,9 +1,12 @@
 package dev.confab;
 
+import dev.confab.internal.history.Effects;
+import dev.confab.internal.history.NamespaceParts;
 import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Tokens;
 import dev.confab.internal.state.seal.SealedText;
@@ -27,17 +30,31 @@ import java.util.TreeSet;
  */
 public record ImportResult(Outcome outcome, Optional<Difference> difference, Token token) {
 
-    /** @param values as they were given; the commit may have them encrypted */
-    static ImportResult of(Replica replica, Outcome outcome, Map<String, String> values) {
+    static ImportResult of(Replica replica, Outcome outcome, NamespaceImport imported) {
         if (!(outcome instanceof Outcome.Committed committed)) {
             return new ImportResult(outcome, Optional.of(Difference.NONE), Tokens.of(replica.state()));
         }
+        State state = replica.state();
         Optional<Difference> difference = replica.after(committed.revision() - 1, Long.MAX_VALUE)
-                .flatMap(commits -> commits.stream().findFirst())
-                .map(recent -> difference(recent, values));
+                .filter(commits -> !commits.isEmpty())
+                .map(commits -> effects(state, imported.namespace(), commits)
+                        .attachTo(difference(commits.get(0), imported.values())));
         return new ImportResult(outcome, difference, committed.token());
     }
 
+    /** Those of the first of the commits. The state may have later ones already. */
+    private static Effects effects(State state, String namespace, List<RecentCommit> commits) {
+        NamespaceParts before = NamespaceParts.of(state, namespace);
+        NamespaceParts after = before;
+        for (int i = commits.size() - 1; i >= 0; i--) {
+            RecentCommit recent = commits.get(i);
+            after = before;
+            before = recent.revision() > state.revision() ? after : after.before(namespace, recent::replacedIn);
+        }
+        return before.effectsTo(after);
+    }
+
+    /** @param values as they were given; the commit may have them encrypted */
     private static Difference difference(RecentCommit recent, Map<String, String> values) {
         Commit commit = recent.commit();
         List<Change> changes = commit.changes();

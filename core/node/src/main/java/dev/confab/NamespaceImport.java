@@ -1,8 +1,10 @@
 package dev.confab;
 
 import dev.confab.format.ConfigFormatException;
+import dev.confab.history.Comparison;
 import dev.confab.internal.format.ConfigFormatExceptionAccess;
 import dev.confab.internal.format.Position;
+import dev.confab.internal.history.Effects;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
@@ -74,13 +76,15 @@ record NamespaceImport(
     }
 
     /** What it would change in that state. */
-    Difference preview(State state) {
+    Difference preview(State state, WriteContext context) {
         Encryption encryption = node.writes().encryption();
-        return Difference.between(
+        Difference difference = Difference.between(
                 state.namespace(namespace).keys(),
                 values,
                 mode,
                 (key, value) -> encryption.isStored(state, namespace, key, value));
+        Comparison rehearsed = context.dryRun(dryRunCommand()).differences().get(namespace);
+        return rehearsed == null ? difference : Effects.of(rehearsed).attachTo(difference);
     }
 
     /** The command for a dry run. It has no condition: the write tries again after a conflict. */

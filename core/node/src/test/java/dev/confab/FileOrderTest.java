@@ -126,6 +126,27 @@ final class FileOrderTest {
     }
 
     @Test
+    void shouldWarnIfARollbackMakesATemporaryValuePermanent() {
+        long permanent = write("a").revision();
+        long temporary = shop().put("rules.a", "0", Duration.ofHours(1)).join().revision();
+        shop().put("rules.a", "5").join();
+        Rollback rollback = shop().rollback().to(temporary);
+
+        assertThat(rollback.dryRun().warnings()).singleElement().asString().contains("permanent ones: rules.a");
+        assertThat(rollback.commit().join().warnings()).hasSize(1);
+        assertThat(shop().rollback().to(permanent).commit().join().warnings()).isEmpty();
+    }
+
+    @Test
+    void shouldPreviewAFileThatOnlyMovesKeys() throws IOException {
+        write("b a");
+        Path file = Files.writeString(home.resolve("shop.yml"), "rules: {a: v, b: v}");
+
+        assertThat(shop().previewImport(file, ImportMode.MERGE).moves())
+                .containsExactly(new KeyMove(List.of("rules.a"), null));
+    }
+
+    @Test
     void shouldMakeNoNoise() {
         assertThat(shop().dryRunImport(file("b a"), ImportMode.REPLACE).differences())
                 .containsOnlyKeys("shop");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.Confab;
 import dev.confab.ConfigMap;
+import dev.confab.Difference;
 import dev.confab.DryRun;
 import dev.confab.Rollback;
 import dev.confab.Transaction;
@@ -205,8 +206,15 @@ final class PreviewRuleTest {
 
     private Optional<Shown> importValues(Map<String, String> values, ImportMode mode) {
         DryRun dryRun = map.dryRunImport(values, mode);
-        map.importValues(values, mode).join();
-        return shown(dryRun);
+        Difference done = map.importValues(values, mode).join().difference().orElseThrow();
+        Optional<Shown> shown = shown(dryRun);
+        assertThat(MoveView.all(done.moves()))
+                .as(this::story)
+                .isEqualTo(shown.orElseThrow().moves());
+        assertThat(ExpiryView.all(done.expiries()))
+                .as(this::story)
+                .isEqualTo(shown.orElseThrow().expiries());
+        return shown;
     }
 
     private Optional<Shown> shown(DryRun dryRun) {

@@ -8,8 +8,10 @@ import dev.confab.internal.state.OrderRecords;
 import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.model.VersionedValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -33,6 +35,24 @@ public record NamespaceParts(
                         state.namespace(namespace),
                         OrderRecords.of(state, namespace),
                         state.namespace(SystemNamespaces.expiry(namespace)));
+    }
+
+    /** What one commit replaced in a namespace, by key; null for a key that it added. */
+    public interface Replaced<E extends Exception> {
+        Map<String, @Nullable VersionedValue> in(String namespace) throws E;
+    }
+
+    /** Returns these parts of that namespace as they were before the commit that led to them. */
+    public <E extends Exception> NamespaceParts before(String namespace, Replaced<E> commit) throws E {
+        return new NamespaceParts(
+                undone(values, commit.in(namespace)),
+                order == null ? null : undone(order, commit.in(SystemNamespaces.order(namespace))),
+                expiries == null ? null : undone(expiries, commit.in(SystemNamespaces.expiry(namespace))));
+    }
+
+    /** An unchanged part stays the same object, which has its order decoded. */
+    private static Namespace undone(Namespace part, Map<String, @Nullable VersionedValue> replaced) {
+        return replaced.isEmpty() ? part : part.with(replaced);
     }
 
     /** Empty if the order is unknown. */

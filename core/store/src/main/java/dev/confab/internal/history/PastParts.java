@@ -47,19 +47,11 @@ record PastParts(HistoryStateAccess history, RecordReader reading) {
             } catch (HistoryGoneException e) {
                 continue;
             }
-            NamespaceParts before = new NamespaceParts(
-                    undone(after.values(), namespace, revision),
-                    after.order() == null ? null : undone(after.order(), SystemNamespaces.order(namespace), revision),
-                    null);
+            NamespaceParts before = after.before(namespace, name -> reading.replaced(name, List.of(revision)));
             moves.put(revision, before.movesTo(after));
             after = before;
         }
         return moves;
-    }
-
-    private Namespace undone(Namespace after, String name, long revision) throws IOException {
-        var replaced = reading.replaced(name, List.of(revision));
-        return replaced.isEmpty() ? after : after.with(replaced);
     }
 
     private NamespaceParts present(String namespace) {

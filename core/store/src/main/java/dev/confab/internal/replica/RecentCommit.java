@@ -8,7 +8,9 @@ import dev.confab.internal.state.codec.CommitCodec;
 import dev.confab.model.VersionedValue;
 import java.lang.ref.SoftReference;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -104,6 +106,16 @@ public final class RecentCommit {
     /** What the change at that index of {@link Commit#changes} replaced; absent where the key did not exist. */
     public Optional<VersionedValue> replaced(int index) {
         return Optional.ofNullable(replaced[index]);
+    }
+
+    /** By key, what it replaced in that namespace; null if the key did not exist. */
+    public Map<String, @Nullable VersionedValue> replacedIn(String namespace) {
+        GroupedCommit grouped = grouped();
+        Map<String, @Nullable VersionedValue> old = new HashMap<>();
+        for (int i : grouped.in(namespace)) {
+            old.put(grouped.commit().changes().get(i).key(), replaced[i]);
+        }
+        return old;
     }
 
     /** What it counts in the bound of the recent commits. */
