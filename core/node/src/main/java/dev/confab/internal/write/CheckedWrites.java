@@ -233,7 +233,7 @@ public final class CheckedWrites {
             if (outcome instanceof Outcome.Conflict conflict && isOfGuard(conflict)) {
                 later(() -> lookAgain(conflict.revision(), null));
             } else if (outcome != null && mayWarn && !(outcome instanceof Outcome.Conflict)) {
-                later(() -> completeWithWarnings(outcome));
+                later(() -> completeWithWarnings(seen, outcome));
             } else if (outcome != null) {
                 told.complete(outcome);
             } else {
@@ -242,11 +242,19 @@ public final class CheckedWrites {
         }
 
         /** By the state after the commit, which also has the writes that raced with this one. */
-        private void completeWithWarnings(Outcome outcome) {
+        private void completeWithWarnings(State seen, Outcome outcome) {
             State state = replica.state();
             try {
                 if (state.revision() >= outcome.revision()) {
                     OutcomeWarnings.attach(outcome, Warnings.of(state, command));
+                    if (outcome instanceof Outcome.Committed) {
+                        State before = seen.revision() + 1 == state.revision()
+                                ? seen
+                                : replica.commit(outcome.revision())
+                                        .map(own -> own.undoneIn(state))
+                                        .orElse(seen);
+                        OutcomeWarnings.attach(outcome, Warnings.ofEdits(before, state, command));
+                    }
                 }
             } finally {
                 told.complete(outcome);

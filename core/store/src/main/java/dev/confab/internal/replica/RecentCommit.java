@@ -3,6 +3,7 @@ package dev.confab.internal.replica;
 import dev.confab.gossip.wire.Head;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.CommitCodec;
 import dev.confab.model.VersionedValue;
@@ -108,14 +109,17 @@ public final class RecentCommit {
         return Optional.ofNullable(replaced[index]);
     }
 
-    /** By key, what it replaced in that namespace; null if the key did not exist. */
-    public Map<String, @Nullable VersionedValue> replacedIn(String namespace) {
-        GroupedCommit grouped = grouped();
-        Map<String, @Nullable VersionedValue> old = new HashMap<>();
-        for (int i : grouped.in(namespace)) {
-            old.put(grouped.commit().changes().get(i).key(), replaced[i]);
+    /** Returns a later state with the values that this commit replaced, by no commit. */
+    public State undoneIn(State later) {
+        Map<String, Map<String, @Nullable VersionedValue>> old = new HashMap<>();
+        List<Change> changes = commit().changes();
+        for (int i = 0; i < replaced.length; i++) {
+            old.computeIfAbsent(changes.get(i).namespace(), any -> new HashMap<>())
+                    .put(changes.get(i).key(), replaced[i]);
         }
-        return old;
+        Map<String, Namespace> undone = new HashMap<>();
+        old.forEach((name, values) -> undone.put(name, later.namespace(name).with(values)));
+        return later.showing(later, undone);
     }
 
     /** What it counts in the bound of the recent commits. */

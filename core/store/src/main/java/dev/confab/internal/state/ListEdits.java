@@ -1,0 +1,113 @@
+package dev.confab.internal.state;
+
+import dev.confab.internal.schema.Schema;
+import dev.confab.internal.text.ShellLine;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Warns of what one write does to the lists of a namespace that its writer may not intend, although they stay whole. Pure. */
+public record ListEdits(State before, State after, String namespace) {
+
+    /** For a write that names those keys, and takes effect at that time. */
+    public List<String> warnings(Collection<String> named, Instant time) {
+        if (SystemNamespaces.isExpiry(namespace)) {
+            return new ListEdits(before, after, SystemNamespaces.subject(namespace)).ofTemporary(named, time, true);
+        }
+        return SystemNamespaces.isReserved(namespace)
+                ? List.of()
+                : Stream.concat(ofReplacedTexts(named), ofTemporary(named, time, false).stream())
+                        .toList();
+    }
+
+    /** An empty text is an empty list, which has nothing to lose. */
+    private Stream<String> ofReplacedTexts(Collection<String> named) {
+        Namespace old = before.namespace(namespace);
+        Namespace now = after.namespace(namespace);
+        List<String> items = named.stream()
+                .filter(key -> key.contains("[0]") && now.value(key) != null)
+                .toList();
+        Set<String> lists = new HashSet<>();
+        items.forEach(key -> lists.addAll(ListKeys.listsOf(key)));
+        return roots(items)
+                .flatMap(root -> old.related(root).stream())
+                .filter(key -> now.value(key) == null && !"".equals(old.value(key)))
+                .filter(key -> lists.contains(KeyGroups.uniform(key)))
+                .map(key -> "this write turns the text " + key + " in " + namespace + " into items, which no"
+                        + " placeholder reads, as in a @Value; if an application needs the text: " + rollback(key));
+    }
+
+    /** The temporary lists that become permanent, unless by a cancellation, or will become a mix of two lists. */
+    private List<String> ofTemporary(Collection<String> named, Instant time, boolean isCancellation) {
+        List<String> warnings = new ArrayList<>();
+        temporaryLists(named).forEach((list, keys) -> {
+            List<Instant> planned = ends(before, keys);
+            List<Instant> left = ends(after, keys);
+            boolean endsAsPlanned = (left.size() <= 1 || planned.containsAll(left))
+                    && keys.stream().allMatch(key -> Objects.equals(last(before, key), last(after, key)));
+            if (endsAsPlanned || planned.stream().noneMatch(time::isBefore)) {
+                return;
+            }
+            if (!left.isEmpty()) {
+                keys.removeIf(key -> expiries(after).value(key) == null);
+                warnings.add("this write does not end with the temporary list " + list + " in " + namespace
+                        + ", so a mix of two lists is left after the expiry; to keep the list as it is: "
+                        + ShellLine.of("confab pending cancel", namespace + ":" + keys.get(0)));
+            } else if (!isCancellation) {
+                warnings.add("this write makes the temporary list " + list + " in " + namespace
+                        + " permanent, so nothing comes back at " + planned.get(0)
+                        + "; to bring back the list before it: " + rollback(list));
+            }
+        });
+        return warnings;
+    }
+
+    /** By name, all keys of the lists that may be temporary. One that has a gap at 0, or is empty, gets a first item to count as a list. */
+    private Map<String, List<String>> temporaryLists(Collection<String> named) {
+        Set<String> keys = new TreeSet<>();
+        roots(expiries(before).keys())
+                .forEach(root -> Stream.of(before, after)
+                        .flatMap(state -> Stream.of(state.namespace(namespace), expiries(state)))
+                        .forEach(place -> keys.addAll(place.related(root))));
+        ListShape.of(keys).stream()
+                .filter(shape -> shape.looksLikeList(after.namespace(namespace)))
+                .forEach(shape -> keys.add(ListKeys.item(shape.name(), 0)));
+        named.forEach(key -> keys.add(key.replace(Schema.WHOLE_LIST, "[0]")));
+        return ListKeys.grouped(keys);
+    }
+
+    private static Stream<String> roots(Collection<String> keys) {
+        return keys.stream().map(Namespace::rootOf).distinct();
+    }
+
+    /** The times at which those keys end, sorted. */
+    private List<Instant> ends(State state, List<String> keys) {
+        return keys.stream()
+                .flatMap(key -> expiries(state).get(key).stream())
+                .map(entry -> Instant.ofEpochMilli(ScheduleIndex.dueOf(entry)))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The value of the key once it is not temporary any more. */
+    private @Nullable String last(State state, String key) {
+        return Expiries.beneath(state, new Operation.Remove(namespace, key));
+    }
+
+    private Namespace expiries(State state) {
+        return state.namespace(SystemNamespaces.expiry(namespace));
+    }
+
+    private String rollback(String list) {
+        return ShellLine.of("confab rollback", namespace) + ShellLine.of(" --list", list) + " --to MOMENT";
+    }
+}
