@@ -7,10 +7,12 @@ import static org.awaitility.Awaitility.await;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.fixtures.FreePorts;
+import dev.confab.internal.usage.UsageSurvey;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.RolloutStatus;
 import dev.confab.rollout.Step;
+import dev.confab.rollout.Usage;
 import dev.confab.settings.Rejection;
 import dev.confab.testing.LogCapture;
 import dev.confab.testing.TestCluster;
@@ -108,6 +110,44 @@ final class BeanRolloutTest {
             assertThat(next.note()).containsSubsequence("not tried", "pay.seconds");
             assertThat(application.getBean(Beans.class).retries).isEqualTo(4);
             assertThat(application.getBean(CopiedValuesTest.Pay.class).seconds).isEqualTo(7);
+        }
+    }
+
+    @Test
+    void shouldAbortARolloutThatTurnsTheTextOfAPlaceholderIntoItems() {
+        leader.map(NAMESPACE).put("mail.retries", "5").join();
+        try (ConfigurableApplicationContext application = start()) {
+            RolloutStatus ended = end(leader.rollout()
+                    .putList(NAMESPACE, "mail.retries", List.of("6"))
+                    .steps(Step.nodes(1))
+                    .observe(Duration.ofMillis(1))
+                    .start()
+                    .join());
+
+            assertThat(ended.phase()).isEqualTo(RolloutPhase.ABORTED);
+            assertThat(ended.note()).contains("found the items of mail.retries");
+            assertThat(application.getBean(Beans.class).retries).isEqualTo(5);
+            await().until(() ->
+                    application.getBean(Confab.class).status().rejectedValues().isEmpty());
+        }
+    }
+
+    @Test
+    void shouldTellBoundKeysFromThoseThatAreOnlyWatched() {
+        List<String> keys = List.of("mail.retries", "limits.soft", "mail.retires");
+        keys.forEach(key -> leader.map(NAMESPACE).put(key, "1").join());
+        try (ConfigurableApplicationContext application = start()) {
+            application.getBean(Confab.class).awaitLive(TestCluster.PATIENCE);
+
+            Usage usage = await().until(
+                            () -> leader.usage(NAMESPACE).join(),
+                            all -> !all.readers().isEmpty());
+
+            assertThat(keys)
+                    .allMatch(key -> List.of("post").equals(usage.readers().get(key)));
+            assertThat(keys)
+                    .filteredOn(key -> UsageSurvey.isOnlyWatching(usage, key, "post"))
+                    .containsExactly("mail.retires");
         }
     }
 

@@ -70,6 +70,13 @@ public final class ChangedProperties {
         return names.contains(name);
     }
 
+    /** Whether an item of the list of that name changed. */
+    boolean containsItemOf(ConfigurationPropertyName list) {
+        return parents.contains(list)
+                && names.stream()
+                        .anyMatch(name -> list.isAncestorOf(name) && name.isNumericIndex(list.getNumberOfElements()));
+    }
+
     public Set<ConfigurationPropertyName> names() {
         return Collections.unmodifiableSet(names);
     }

@@ -40,6 +40,7 @@ public final class PropertySnapshot {
     private final Set<ConfigurationPropertyName> variables = new HashSet<>();
     private final Map<ConfigurationPropertyName, Elements> lists = new HashMap<>();
     private final Set<ConfigurationPropertyName> withFirstItem = new HashSet<>();
+    private final Set<ConfigurationPropertyName> listsOfConfab = new HashSet<>();
 
     /** The names below a list, in the first source that has it: Spring Boot takes a list from one source only. */
     private record Elements(String source, Set<ConfigurationPropertyName> names) {}
@@ -62,6 +63,9 @@ public final class PropertySnapshot {
                 spellings.putIfAbsent(name, key);
                 if (isConfab) {
                     ofConfab.put(key, text);
+                    for (int at = key.indexOf("[0]"); at > 0; at = key.indexOf("[0]", at + 1)) {
+                        listsOfConfab.add(ChangedProperties.nameOf(key.substring(0, at)));
+                    }
                 }
                 if (text.contains("${") && (isAbove || !isHidden(name))) {
                     referring.merge(name, text, String::concat);
@@ -165,6 +169,23 @@ public final class PropertySnapshot {
     /** Whether that property has a value, or one below it has. */
     public boolean has(ConfigurationPropertyName name) {
         return text(name) != null || texts.keySet().stream().anyMatch(name::isAncestorOf);
+    }
+
+    /** Whether that property has its text from Confab. */
+    public boolean isTextOfConfab(ConfigurationPropertyName name) {
+        return ofConfab.containsKey(spellings.get(name)) && !isHidden(name);
+    }
+
+    /** Whether Confab has that property only as items, which no placeholder finds. */
+    public boolean isItemsOfConfab(ConfigurationPropertyName name) {
+        return listsOfConfab.contains(name) && !isTextOfConfab(name) && !isHidden(name);
+    }
+
+    /** The properties that are looked up to resolve the text, also by way of others. */
+    public Set<ConfigurationPropertyName> lookupsFor(String text) {
+        Set<ConfigurationPropertyName> names = new HashSet<>();
+        resolve(text, names::add);
+        return names;
     }
 
     /** The names in the list to which that property belongs; empty if it belongs to none. */

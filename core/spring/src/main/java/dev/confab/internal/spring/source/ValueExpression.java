@@ -26,10 +26,11 @@ public record ValueExpression(String text) implements PropertyReader {
         return names::contains;
     }
 
-    /** An expression that computes the name of a property may read any. */
+    /** An expression that computes the name of a property may read any. Items count because a bean rejects them in the place of a text. */
     @Override
     public boolean isTouchedBy(ChangedProperties changed) {
         return changed.isMentionedIn(text)
+                || changed.snapshot().lookupsFor(text).stream().anyMatch(changed::containsItemOf)
                 || lookups(changed.snapshot()).anyMatch(changed::contains)
                 || ENVIRONMENT
                         .matcher(LOOKUP.matcher(code(changed.snapshot())).replaceAll(""))

@@ -215,7 +215,7 @@ final class ContextBeans {
             targets.add(new PropertiesCheck(context, bound, own.isMadeByMethod()));
         }
         if (!own.points().isEmpty()) {
-            targets.add(new ValueBean(reads, this::bringsCode, name, target));
+            targets.add(new ValueBean(reads, this::bringsCode, name, target, properties));
         }
         List<AnnotationValue> schedules = own.annotations().stream()
                 .filter(value -> value.type() == Scheduled.class)

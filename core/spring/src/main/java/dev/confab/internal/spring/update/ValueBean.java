@@ -8,6 +8,7 @@ import dev.confab.internal.spring.source.PropertySnapshot;
 import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.spring.source.ValueExpression;
 import dev.confab.internal.text.Log;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,9 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  */
 final class ValueBean implements Updatable {
 
+    private static final String ITEMS =
+            "expected one text for a placeholder, found the items of %s; store the list as a text with commas, or bind it with @ConfigurationProperties";
+
     private static final Log LOG = SpringLog.of(ValueBean.class);
 
     private final ConfigurableListableBeanFactory beans;
@@ -33,14 +37,23 @@ final class ValueBean implements Updatable {
     private final List<ValuePoint> points;
     private final Map<ValuePoint, Failure> failures = new LinkedHashMap<>();
 
+    /** The texts of Confab from which each point has its value. */
+    private final Map<ValuePoint, List<ConfigurationPropertyName>> texts = new HashMap<>();
+
     /** @param bringsCode whether Spring would run a value of Confab for that text of a {@code @Value} */
-    ValueBean(ContextReads reads, Predicate<String> bringsCode, String name, @Nullable Object bean) {
+    ValueBean(
+            ContextReads reads,
+            Predicate<String> bringsCode,
+            String name,
+            @Nullable Object bean,
+            PropertySnapshot start) {
         this.beans = reads.beans();
         this.bringsCode = bringsCode;
         this.reads = reads;
         this.name = name;
         this.bean = bean;
         this.points = reads.of(name).points();
+        points.forEach(point -> onTaken(point, start));
     }
 
     @Override
@@ -52,18 +65,50 @@ final class ValueBean implements Updatable {
     public boolean update(ChangedProperties changed) {
         for (ValuePoint point : points) {
             if (isTouched(point, changed)) {
-                try {
-                    update(point, changed.snapshot());
+                String reason = tryUpdate(point, changed.snapshot());
+                if (reason == null) {
                     failures.remove(point);
-                } catch (RuntimeException | Error e) {
-                    Retry.rethrowShortage(e);
-                    String reason = BindFailure.reason(e);
+                } else {
                     LOG.warn("{} keeps its old value of {}: {}", this, point, reason);
                     failures.put(point, new Failure(cause -> isTouched(point, cause), reason));
                 }
             }
         }
         return failures.isEmpty();
+    }
+
+    /** Returns why the point keeps its old value; null if it does not. */
+    private @Nullable String tryUpdate(ValuePoint point, PropertySnapshot properties) {
+        for (ConfigurationPropertyName lost : items(point, properties)) {
+            if (texts.getOrDefault(point, List.of()).contains(lost)) {
+                return ITEMS.formatted(lost);
+            }
+        }
+        try {
+            update(point, properties);
+            onTaken(point, properties);
+            return null;
+        } catch (RuntimeException | Error e) {
+            Retry.rethrowShortage(e);
+            return BindFailure.reason(e);
+        }
+    }
+
+    private void onTaken(ValuePoint point, PropertySnapshot properties) {
+        texts.put(
+                point,
+                properties.lookupsFor(point.expression().text()).stream()
+                        .filter(properties::isTextOfConfab)
+                        .toList());
+        items(point, properties)
+                .forEach(list -> LOG.warn("{} does not get the list for {}: {}", this, point, ITEMS.formatted(list)));
+    }
+
+    /** The lists that the point's placeholders name and cannot read. */
+    private List<ConfigurationPropertyName> items(ValuePoint point, PropertySnapshot properties) {
+        return properties.lookupsFor(point.expression().text()).stream()
+                .filter(list -> properties.isItemsOfConfab(list) && !isOverwritten(point, properties))
+                .toList();
     }
 
     private void update(ValuePoint point, PropertySnapshot properties) {
