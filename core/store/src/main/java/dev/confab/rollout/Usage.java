@@ -9,8 +9,8 @@ import java.util.TreeMap;
  * Who has settings or listeners on the keys of a namespace. Plain reads by {@code get} are not seen. An application goes by the label
  * {@code application} of its nodes; a node without that label goes by its name. Lists are sorted. Immutable.
  *
- * @param readers the applications that have a setting or listener on it, for each key that has any
- * @param unread the other keys
+ * @param readers the applications that have a setting or listener on it, for each key that has any; a Spring application listens to all
+ * @param unread the other keys, which code may still read
  * @param missing the applications that look for it, for each key that none of their layers has
  * @param silent the nodes that did not answer, and may read anything
  */

@@ -14,6 +14,7 @@ import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.usage.UsageSurvey;
 import dev.confab.model.VersionedValue;
 import dev.confab.rollout.Usage;
 import dev.confab.schema.KeyRule;
@@ -91,7 +92,10 @@ final class EntryOperations {
                         .filter(ownApplications::contains)
                         .toList();
                 if (!readers.isEmpty()) {
-                    found.add(new KeyReaders(layer, key, readers));
+                    List<String> onlyWatching = readers.stream()
+                            .filter(reader -> UsageSurvey.isOnlyWatching(usage, key, reader))
+                            .toList();
+                    found.add(new KeyReaders(layer, key, readers, onlyWatching));
                 }
             }
             silent = Math.max(silent, usage.silent().size());

@@ -6,13 +6,16 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.ConfigMap;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.http.HttpApi;
 import dev.confab.internal.api.message.BrowseMessages.EntryPage;
 import dev.confab.internal.api.message.HistoryMessages.SharedCommit;
 import dev.confab.internal.api.message.HistoryMessages.SharedCommits;
 import dev.confab.internal.json.Json;
+import dev.confab.model.ImportMode;
 import dev.confab.testing.TestSealKey;
+import dev.confab.watch.Watch;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -53,6 +56,34 @@ final class ConsoleRoutesTest extends SharedCluster {
                     .doesNotContain("hunter2");
         }
         assertThat(admin.send("GET history/prod/masked").text()).contains("hunter2");
+    }
+
+    @Test
+    void shouldSayWhichReadersOnlyWatchTheNamespace() {
+        String longKey = "z".repeat(200);
+        ConfigMap map = served.node.map("prod/read");
+        Map<String, String> values =
+                new TreeMap<>(Map.of("a.bound", "1", "a.named", "1", "a.prefixed", "1", "a.typo", "1"));
+        IntStream.range(1000, 2400).forEach(i -> values.put(longKey + i, "1"));
+        map.importValues(values, ImportMode.MERGE).join();
+        try (var setting = map.optional("a.bound", String.class);
+                var all = map.listen(Watch.namespace(), event -> {});
+                var key = map.listen(Watch.key("a.named"), event -> {});
+                var prefix = map.listen(Watch.prefix("a.pre"), event -> {})) {
+
+            assertThat(admin.send("GET usage/prod/read?filter=a.")
+                            .is("200")
+                            .text()
+                            .replace('"', '\''))
+                    .contains(
+                            "'a.bound','applications':['gateway'],'onlyWatching':[]",
+                            "'a.named','applications':['gateway'],'onlyWatching':[]",
+                            "'a.prefixed','applications':['gateway'],'onlyWatching':[]",
+                            "'a.typo','applications':['gateway'],'onlyWatching':['gateway']");
+            assertThat(admin.send("GET usage/prod/read?filter=z2399").text())
+                    .as("beyond the limit of examined keys")
+                    .contains("gateway", "\"onlyWatching\":[]");
+        }
     }
 
     @Test

@@ -11,15 +11,23 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * What the settings and listeners of one node read in one namespace. Immutable.
  *
  * @param settingKeys in uniform form, for settings read any spelling
+ * @param watchedKeys also those that are only watched with their namespace, each behind {@link #UNBOUND}
  * @param missing what they look for and no layer has
  */
 record KeyReads(Set<String> settingKeys, Set<String> watchedKeys, Set<String> watchedPrefixes, Set<String> missing) {
+
+    /** No key begins so. Nodes before 0.6.0 therefore ignore such entries, and as they send none, no key seems unbound there. */
+    private static final String UNBOUND = "\0";
+
+    /** The length of all keys that are examined for one answer. The others do not count as unbound. */
+    private static final int EXAMINED_CHARS_MAX = 256 * 1024;
 
     static KeyReads of(ReadPath reads, String namespace) {
         Set<String> keys = new HashSet<>();
@@ -32,18 +40,29 @@ record KeyReads(Set<String> settingKeys, Set<String> watchedKeys, Set<String> wa
                 prefixes.add(((Selection.Prefix) selection).prefix());
             }
         }
+        if (prefixes.contains("") && reads.beans().isStarted()) {
+            Predicate<String> isBound = reads.beans().binds(namespace);
+            int chars = 0;
+            for (String key : reads.stableState().namespace(namespace).keys()) {
+                chars += key.length();
+                if (chars <= EXAMINED_CHARS_MAX && !isBound.test(key)) {
+                    keys.add(UNBOUND + key);
+                }
+            }
+        }
         Set<String> missing = new HashSet<>(reads.settings().usage().missing(namespace));
         missing.addAll(watches.missing());
         return new KeyReads(reads.settings().usage().keys(namespace), keys, prefixes, missing);
     }
 
-    /** The keys of that namespace that are read. */
-    Set<String> among(Namespace values, NavigableSet<String> keys) {
+    /** The keys of that namespace that are read; if {@code onlyBound}, without those that are known to be only watched with it. */
+    Set<String> among(Namespace values, NavigableSet<String> keys, boolean onlyBound) {
         Set<String> read = new HashSet<>();
         settingKeys.forEach(uniform -> read.addAll(values.spellings(uniform)));
         watchedKeys.stream().filter(keys::contains).forEach(read::add);
         watchedPrefixes.forEach(prefix -> keys.tailSet(prefix).stream()
                 .takeWhile(key -> key.startsWith(prefix))
+                .filter(key -> !(onlyBound && prefix.isEmpty() && watchedKeys.contains(UNBOUND + key)))
                 .forEach(read::add));
         return read;
     }

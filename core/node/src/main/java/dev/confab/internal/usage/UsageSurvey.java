@@ -1,6 +1,7 @@
 package dev.confab.internal.usage;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.concurrent.Attachments;
 import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
@@ -29,6 +30,9 @@ public final class UsageSurvey {
 
     private static final String SUBJECT = "namespace.usage";
     private static final String APPLICATION_LABEL = "application";
+
+    /** By key, the applications that have bound it, or may have. */
+    private static final Attachments<Usage, Map<String, List<String>>> BOUND = new Attachments<>(Map.of());
 
     private final NodeContext context;
     private final Survey survey;
@@ -60,7 +64,7 @@ public final class UsageSurvey {
                                 .computeIfAbsent(ByteBuffer.wrap(answer), absent -> new HashSet<>())
                                 .add(unanswered.remove(node)))
                 .thenApplyAsync(
-                        outdated -> usage(namespace, applicationsByAnswer, unanswered.keySet()),
+                        outdated -> usage(namespace, applicationsByAnswer, unanswered),
                         context.threads().checks());
     }
 
@@ -71,22 +75,28 @@ public final class UsageSurvey {
     }
 
     @SuppressWarnings("ByteBufferBackingArray") // each wraps a whole array
-    private Usage usage(String namespace, Map<ByteBuffer, Set<String>> applicationsByAnswer, Set<PeerId> silent) {
+    private Usage usage(
+            String namespace, Map<ByteBuffer, Set<String>> applicationsByAnswer, Map<PeerId, String> silent) {
         Namespace values = context.replica().state().namespace(namespace);
         NavigableSet<String> keys = new TreeSet<>(values.keys());
         SortedMap<String, List<String>> readers = new TreeMap<>();
         SortedMap<String, List<String>> missing = new TreeMap<>();
+        Map<String, List<String>> bound = new HashMap<>();
+        add(Set.copyOf(silent.values()), keys, bound);
         applicationsByAnswer.forEach((answer, applications) -> {
             KeyReads reads = KeyReads.decode(answer.array());
-            add(applications, reads.among(values, keys), readers);
+            add(applications, reads.among(values, keys, false), readers);
+            add(applications, reads.among(values, keys, true), bound);
             add(applications, reads.missing(), missing);
         });
         keys.removeAll(readers.keySet());
-        return new Usage(
-                readers,
-                List.copyOf(keys),
-                missing,
-                silent.stream().map(PeerId::name).toList());
+        List<String> names = silent.keySet().stream().map(PeerId::name).toList();
+        return BOUND.attach(new Usage(readers, List.copyOf(keys), missing, names), bound);
+    }
+
+    /** Whether all nodes of that reader, in a result of {@link #ask}, said that they have no bean, setting or listener for that key itself. */
+    public static boolean isOnlyWatching(Usage usage, String key, String reader) {
+        return !BOUND.of(usage).getOrDefault(key, List.of()).contains(reader);
     }
 
     /** Keys with the same readers share one list, or memory would grow with keys times applications. */

@@ -38,7 +38,7 @@ public interface BrowseMessages {
 
     record UsageView(List<KeyReaders> keys, long silent) {}
 
-    record KeyReaders(String layer, String key, List<String> applications) {}
+    record KeyReaders(String layer, String key, List<String> applications, List<String> onlyWatching) {}
 
     record ActivityView(String position, boolean changed) {}
 
