@@ -20,16 +20,28 @@ public final class PropertiesChangedEvent extends ApplicationEvent {
     private static final long serialVersionUID = 1L;
 
     private final String[] keys;
+    private final String[] movedKeys;
 
     /** Makes an event, such as for a test of a listener. Confab gives it the application context as its source. */
     public PropertiesChangedEvent(Object source, Collection<String> keys) {
+        this(source, keys, Set.of());
+    }
+
+    /** Makes an event in which properties have also moved. */
+    public PropertiesChangedEvent(Object source, Collection<String> keys, Collection<String> movedKeys) {
         super(source);
+        this.movedKeys = new TreeSet<>(movedKeys).toArray(String[]::new);
         this.keys = new TreeSet<>(keys).toArray(String[]::new);
     }
 
     /** Returns the properties whose effective value came, went or changed, also through a placeholder. They are sorted, and spelled as in their sources. */
     public Set<String> keys() {
         return Collections.unmodifiableSet(new LinkedHashSet<>(List.of(keys)));
+    }
+
+    /** Returns the fewest properties of Confab whose moves explain its new order, sorted. A move is no change for {@link #keys} and {@link #hasChanged}. */
+    public Set<String> movedKeys() {
+        return Collections.unmodifiableSet(new LinkedHashSet<>(List.of(movedKeys)));
     }
 
     /** Returns whether that property changed, or one below it. Any spelling counts, so {@code pool} covers {@code pool.maxSize}. */

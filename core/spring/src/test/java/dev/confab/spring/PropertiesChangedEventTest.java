@@ -5,6 +5,12 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.Confab;
+import dev.confab.ConfigMap;
+import dev.confab.model.ImportMode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -13,6 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -50,6 +57,7 @@ final class PropertiesChangedEventTest {
     @EnableConfigurationProperties(Pool.class)
     static class Beans {
         final BlockingQueue<Seen> seen = new LinkedBlockingQueue<>();
+        final BlockingQueue<Set<String>> moved = new LinkedBlockingQueue<>();
         final Pool pool;
         volatile CompletableFuture<Void> listenerGate = CompletableFuture.completedFuture(null);
         volatile CompletableFuture<Void> setterGate = CompletableFuture.completedFuture(null);
@@ -74,6 +82,7 @@ final class PropertiesChangedEventTest {
         @EventListener
         @Order(2)
         void onChange(PropertiesChangedEvent event) {
+            moved.add(event.movedKeys());
             seen.add(new Seen(event.keys(), event.hasChanged("pool.max-size"), pool.maxSize + slow));
             listenerGate.join();
         }
@@ -108,6 +117,24 @@ final class PropertiesChangedEventTest {
         write(context, Map.of("host", "h", "hidden", "3", "hosts[0]", "a"));
 
         assertThat(next()).isEqualTo(new Seen(Set.of("host", "url", "hosts[1]"), false, 0));
+    }
+
+    @Test
+    void shouldNameMovedPropertiesApartFromChangedOnes(@TempDir Path home) throws IOException, InterruptedException {
+        Path file = home.resolve("rules.properties");
+        ConfigMap map = context.getBean(Confab.class).map(Application.NAMESPACE);
+        map.importFile(Files.writeString(file, "a=1\nb=1\npool.max-size=1"), ImportMode.REPLACE)
+                .join();
+        next();
+
+        map.importFile(Files.writeString(file, "pool.max-size=1\na=1\nb=1"), ImportMode.REPLACE)
+                .join();
+        assertThat(next()).isEqualTo(new Seen(Set.of(), false, 1));
+        map.importFile(Files.writeString(file, "b=1\npool.max-size=1\na=2"), ImportMode.REPLACE)
+                .join();
+        assertThat(next().keys()).containsExactly("a");
+
+        assertThat(beans.moved).containsExactly(Set.of(), Set.of("pool.max-size"), Set.of("b"));
     }
 
     @Test

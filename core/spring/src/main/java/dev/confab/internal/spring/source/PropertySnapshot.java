@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -34,7 +35,7 @@ public final class PropertySnapshot {
 
     private final Map<ConfigurationPropertyName, String> texts = new HashMap<>();
     private final Map<ConfigurationPropertyName, String> spellings = new HashMap<>();
-    private final Map<String, String> ofConfab = new HashMap<>();
+    private final Map<String, String> ofConfab = new LinkedHashMap<>();
     private final Map<ConfigurationPropertyName, Set<ConfigurationPropertyName>> referrers = new HashMap<>();
     private final Set<ConfigurationPropertyName> aboveConfab = new HashSet<>();
     private final Set<ConfigurationPropertyName> variables = new HashSet<>();
@@ -118,7 +119,7 @@ public final class PropertySnapshot {
         }
     }
 
-    /** The keys that Confab supplies. */
+    /** The keys that Confab supplies, in its order. */
     public Set<String> keys() {
         return ofConfab.keySet();
     }

@@ -3,10 +3,13 @@ package dev.confab.internal.spring.update;
 import dev.confab.internal.concurrent.CoalescingTask;
 import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.spring.source.PropertyChanges;
+import dev.confab.internal.spring.source.PropertySnapshot;
 import dev.confab.internal.spring.source.SpringLog;
+import dev.confab.internal.state.KeyMoves;
 import dev.confab.internal.text.Log;
 import dev.confab.spring.PropertiesChangedEvent;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -23,9 +26,18 @@ final class ChangeEvents {
     private final ConfigurableApplicationContext context;
     private final Executor direct;
     private final CoalescingTask task;
-    private final Set<String> due = new HashSet<>(); // guarded by this
-    private final Set<String> taken = new HashSet<>(); // until they are published; confined to the task
+    private final Set<Key> due = new HashSet<>(); // guarded by this
+    private final Set<Key> taken = new HashSet<>(); // until they are published; confined to the task
     private volatile boolean isClosed;
+
+    /** A property that has changed or moved. */
+    record Key(String name, boolean isMoved) {}
+
+    static void addDifferences(PropertySnapshot before, PropertySnapshot now, Set<Key> into) {
+        now.differingFrom(before).forEach(name -> into.add(new Key(name, false)));
+        KeyMoves.moved(List.copyOf(before.keys()), List.copyOf(now.keys()))
+                .forEach(name -> into.add(new Key(name, true)));
+    }
 
     ChangeEvents(ConfigurableApplicationContext context, PropertyChanges changes) {
         this.context = context;
@@ -33,12 +45,12 @@ final class ChangeEvents {
         this.task = new CoalescingTask(changes.retrying(this::startThread), null, this::publish, ChangeEvents::log);
     }
 
-    void publishAfter(CompletableFuture<?> updated, Set<String> keys) {
+    void publishAfter(CompletableFuture<?> updated, Set<Key> keys) {
         CoalescingTask adding = new CoalescingTask(direct, null, () -> add(keys), ChangeEvents::log);
         var unused = updated.whenComplete((done, failure) -> adding.runHere());
     }
 
-    private synchronized void add(Set<String> keys) {
+    private synchronized void add(Set<Key> keys) {
         due.addAll(keys);
         task.ask();
     }
@@ -49,7 +61,7 @@ final class ChangeEvents {
 
     /** The context's own multicaster would stop at a listener that throws, and repeat the event in the parent, which has its own. */
     private void publish() {
-        Set<String> keys = takeDue();
+        Set<Key> keys = takeDue();
         if (keys.isEmpty() || isClosed) {
             return;
         }
@@ -61,11 +73,18 @@ final class ChangeEvents {
         for (String name : context.getBeanNamesForType(ApplicationListener.class, true, false)) {
             listeners.addApplicationListenerBean(name);
         }
-        listeners.multicastEvent(new PropertiesChangedEvent(context, keys));
+        listeners.multicastEvent(new PropertiesChangedEvent(context, names(keys, false), names(keys, true)));
         taken.clear();
     }
 
-    private synchronized Set<String> takeDue() {
+    private static List<String> names(Set<Key> keys, boolean isMoved) {
+        return keys.stream()
+                .filter(key -> key.isMoved() == isMoved)
+                .map(Key::name)
+                .toList();
+    }
+
+    private synchronized Set<Key> takeDue() {
         taken.addAll(due);
         due.clear();
         return Set.copyOf(taken);

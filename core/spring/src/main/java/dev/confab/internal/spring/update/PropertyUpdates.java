@@ -51,7 +51,8 @@ public final class PropertyUpdates
     private final Map<ConfigurableApplicationContext, Running> contexts = new LinkedHashMap<>();
     private final Set<String> missed =
             new HashSet<>(); // what changed before all beans were bound, or did not reach them
-    private final Map<ChangeEvents, Set<String>> events = new LinkedHashMap<>(); // outlast an update that is cut short
+    private final Map<ChangeEvents, Set<ChangeEvents.Key>> events =
+            new LinkedHashMap<>(); // outlast an update that is cut short
     private Map<String, Set<ValueExpression>> definitions = Map.of();
     private @Nullable LayeredValues start;
     private @Nullable UpdateRunner levels;
@@ -171,8 +172,10 @@ public final class PropertyUpdates
         lives.update(changed);
         contexts.forEach((each, running) -> {
             ChangedProperties own = each.equals(context) ? changed : ChangedProperties.of(keys, running.snapshot());
-            events.computeIfAbsent(running.events(), to -> new HashSet<>())
-                    .addAll(own.snapshot().differingFrom(running.beans().properties()));
+            ChangeEvents.addDifferences(
+                    running.beans().properties(),
+                    own.snapshot(),
+                    events.computeIfAbsent(running.events(), to -> new HashSet<>()));
             running.beans().update(own);
             publish(running);
         });
