@@ -33,8 +33,23 @@ export function valueArea(label, text, onChange, more) {
         const kept = [...ends.slice(0, at), ...fresh, ...ends.slice(at + Math.max(0, -added)), ''];
         return lines.map((line, i) => line + kept[i]).join('');
     }
-    return area(label, { ...more, value: text.replace(/\r\n?/g, '\n'), onInput: (event) => onChange(typed(event.currentTarget)) });
+    return area(label, {
+        ...more,
+        value: text.replace(/\r\n?/g, '\n'),
+        onInput: (event) => onChange(typed(event.currentTarget)),
+        onKeyDown: (event) => {
+            if (event.key === 'Enter' && !event.shiftKey && !event.isComposing && isOneLine(event.currentTarget.value)) {
+                event.preventDefault();
+                event.currentTarget.form?.requestSubmit();
+            }
+        },
+    });
 }
+
+/** @param {string} text */
+export const isOneLine = (text) => !/[\r\n]/.test(text);
+
+export const ENTER_HINT = 'Enter finishes a value of one line. Shift+Enter adds a line.';
 
 /** @param {string} key @param {string | undefined} text @param {Reveal} reveal */
 export function value(key, text, reveal) {

@@ -2,8 +2,8 @@
 import { h, useState } from '../preact.js';
 import { wholeValue } from '../api.js';
 import { addToDraft } from '../draft.js';
-import { Dialog, button, field, muted, note } from '../ui.js';
-import { isHidden, isSealed, valueArea } from '../values.js';
+import { Dialog, button, field, muted, note, row } from '../ui.js';
+import { ENTER_HINT, isHidden, isOneLine, isSealed, valueArea } from '../values.js';
 
 /**
  * @typedef {{namespace: string, base: string, seen: import('../draft.js').Change[]}} Origin
@@ -24,6 +24,11 @@ export function KeyEditor({ edit, isTyped, onChange, onClose }) {
         }
         setWhole(drafted ?? (await wholeValue(entry?.layer ?? '', key)));
     };
+    /** A phone has no Shift+Enter. */
+    const addLine = () => {
+        onChange({ ...edit, text: `${text}\n` });
+        document.querySelector('textarea')?.focus();
+    };
     return h(
         Dialog,
         {
@@ -36,6 +41,7 @@ export function KeyEditor({ edit, isTyped, onChange, onClose }) {
         },
         !entry && field('Key', { required: true, value: key, onInput: (event) => onChange({ ...edit, key: event.currentTarget.value }) }),
         valueArea('Value', text, (typed) => onChange({ ...edit, text: typed }), { rows: 4, required: whole === undefined }),
+        isOneLine(text) && row(muted(ENTER_HINT), button('Add a line', addLine, { class: 'small' })),
         text.includes('${') &&
             h(
                 'label',

@@ -3,7 +3,7 @@ import { h } from '../preact.js';
 import { addToDraft, replacedBy } from '../draft.js';
 import { itemsOf, readList, wholeList } from '../lists.js';
 import { Dialog, button, field, muted, row } from '../ui.js';
-import { isSealed, valueArea, withDots } from '../values.js';
+import { ENTER_HINT, isSealed, valueArea, withDots } from '../values.js';
 
 /**
  * @typedef {import('../lists.js').Value & {rest: string, isOptional?: boolean}} Field with the key under which it was read
@@ -76,6 +76,7 @@ export function ListEditor({ edit, isTyped, onChange, onClose }) {
         !layer &&
             field('Name', { required: true, value: name, onInput: (event) => onChange({ ...edit, name: event.currentTarget.value }) }),
         cards,
+        muted(ENTER_HINT),
         row(
             button('Add an item', () => splice(items.length, 0, blank)),
             muted('For other fields, edit as YAML.'),

@@ -1,0 +1,60 @@
+// Previews, history and comparisons show all that an application can notice of a write.
+import assert from 'node:assert/strict';
+import { after, afterEach, before, beforeEach, describe, test } from 'node:test';
+import { Cluster } from './cluster.js';
+import { Person, startBrowser } from './person.js';
+
+const cluster = new Cluster();
+let browser;
+let person;
+
+const store = (namespace, values) => cluster.api(`PATCH namespaces/${namespace}`, { values });
+const stored = async (namespace) => (await cluster.api(`GET namespaces/${namespace}`)).values;
+const field = (label) => person.page.getByRole('textbox', { name: label, exact: true });
+
+async function save() {
+    await person.open('draft');
+    await person.save();
+    await person.sees('Saved as');
+}
+
+describe('previews', { timeout: 900_000 }, () => {
+    before(async () => {
+        await cluster.start(1);
+        browser = await startBrowser();
+    });
+
+    beforeEach(async () => {
+        person = await Person.at(browser, `${cluster.url}#token=${await cluster.provider.token('root')}`);
+    });
+
+    afterEach(async () => {
+        await person.page.close();
+        assert.deepEqual(person.errors, []);
+    });
+
+    after(() => Promise.all([browser?.close(), cluster.stop()]));
+
+    test('finishes a value of one line with Enter, and adds a line with Shift+Enter or a button', async () => {
+        await store('enter', { host: 'db1', keys: 'a', touch: 'a', 'hosts[0]': 'a' });
+        await person.open('browse?ns=enter');
+        await person.click('Edit host');
+        await field('Value').fill('db2');
+        await person.page.keyboard.press('Enter');
+        await person.sees('1 change here');
+        await person.click('Edit hosts');
+        await field('hosts[0]').fill('b');
+        await person.page.keyboard.press('Enter');
+        await person.click('Edit keys');
+        await person.sees('Shift+Enter');
+        await person.inspect('enter');
+        for (const key of ['End', 'Shift+Enter', 'b', 'Enter', 'c']) {
+            await field('Value').press(key);
+        }
+        await person.click('Add to the draft', 'Edit touch', 'Add a line');
+        await person.page.keyboard.type('b');
+        await person.click('Add to the draft');
+        await save();
+        assert.deepEqual(await stored('enter'), { host: 'db2', keys: 'a\nb\nc', touch: 'a\nb', 'hosts[0]': 'b' });
+    });
+});
