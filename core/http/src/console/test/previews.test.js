@@ -57,4 +57,13 @@ describe('previews', { timeout: 900_000 }, () => {
         await save();
         assert.deepEqual(await stored('enter'), { host: 'db2', keys: 'a\nb\nc', touch: 'a\nb', 'hosts[0]': 'b' });
     });
+
+    test('numbers the items of a list by their indexes', async () => {
+        await store('numbers', { 'hosts[0]': 'alpha', 'hosts[1]': 'beta', 'hosts[3]': 'gamma' });
+        await person.open('browse?ns=numbers');
+        await person.sees('gamma');
+        const { nodes } = await (await person.page.context().newCDPSession(person.page)).send('Accessibility.getFullAXTree');
+        const markers = nodes.filter(({ role }) => role?.value === 'ListMarker').map(({ name }) => name.value.trim());
+        assert.deepEqual(markers, ['0.', '1.', '3.']);
+    });
 });

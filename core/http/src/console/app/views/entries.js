@@ -63,11 +63,12 @@ export function Entries({ at, hasChildren }) {
         const isPartial = at.filter || [at.after, page.data?.next].some((edge) => edge && isInList(list, edge));
         /** @param {Api['Entry'] & {rest: string}} field */
         const line = (field) => h('div', null, field.rest && `${field.rest.replace(/^\./, '')}: `, shown(field));
+        const numbered = itemsOf(list, entries);
         return [
             h(
                 'ol',
-                null,
-                itemsOf(list, entries).map((item) => h('li', { value: item[0].index }, item.map(line))),
+                { start: numbered[0][0].index }, // Preact does not set the value 0
+                numbered.map((item) => h('li', { value: item[0].index, class: item[0].index < 0 ? 'unnumbered' : '' }, item.map(line))),
             ),
             isPartial && muted('Only the items on this page'),
         ];
