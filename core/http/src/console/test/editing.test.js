@@ -116,6 +116,26 @@ describe('editing', { timeout: 1_800_000 }, () => {
         assert.deepEqual(await stored('again'), { 'db[0].host': 'b', 'db[0].password': 'rotated' });
     });
 
+    for (const [ns, name, values, label, secret] of [
+        ['first-secret', 'urls', { 'urls[0]': 'ftp://a' }, 'urls[0]', 'ftp://u:hunter2@a'],
+        ['like-the-user', 'db', { 'db[0].password': 'old', 'db[0].user': 'admin' }, 'db[0].password', 'admin'],
+        ['no-list', 'url', { url: 'ftp://a' }, 'Value', 'ftp://u:hunter2@a'],
+    ]) {
+        test(`masks a typed password at the second edit: ${ns}`, async () => {
+            await store(ns, values);
+            await person.open(`browse?ns=${ns}`);
+            await person.click(`Edit ${name}`);
+            await field(label).fill(secret);
+            await person.click('Add to the draft', `Edit ${name}`);
+            assert.equal(await field(label).inputValue(), '');
+            await person.page
+                .locator('dialog')
+                .getByRole('button', { name: /^(Show|Begin with)/ })
+                .click();
+            assert.equal(await field(label).inputValue(), secret);
+        });
+    }
+
     test('saves the list of a text whole, but never with a secret that has changed behind its mask', async () => {
         await store('masks', { 'db[0].host': 'first', 'db[0].password': 'hunter2' });
         const edit = async (old, host, [key, value]) => {

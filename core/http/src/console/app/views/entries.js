@@ -3,6 +3,7 @@ import { h, useState } from '../preact.js';
 import { Problem, useApi, useMissingGrant } from '../api.js';
 import { addToDraft, draft, replacedBy, unitsOf } from '../draft.js';
 import { isInList, itemsOf, listOf, wholeList } from '../lists.js';
+import { withMasks } from '../masks.js';
 import { Form, address, all, authorship, badge, button, count, go, link, loaded, muted, note, pages, row, table } from '../ui.js';
 import { value } from '../values.js';
 import { useWork } from '../work.js';
@@ -37,8 +38,11 @@ export function Entries({ at, hasChildren }) {
         const entry = entries.reduce((a, b) => (b.changed.revision > a.changed.revision ? b : a));
         const { key, layer } = entry;
         const readers = usage?.keys.find((each) => each.key === key && each.layer === layer)?.applications.join(', ');
-        const seen = drafted.filter((each) => (list ? isInList(list, each.key) : each.key === key));
-        const begin = async () => edit(list ? await beginListEdit({ ...origin, seen }, list, layer) : { ...origin, seen, entry, key });
+        const own = drafted.filter((each) => (list ? isInList(list, each.key) : each.key === key));
+        const begin = async () => {
+            const seen = await withMasks(ns, own);
+            edit(list ? await beginListEdit({ ...origin, seen }, list, layer) : { ...origin, seen, entry, key });
+        };
         /** @param {string} text @param {() => unknown} onSubmit */
         const change = (text, onSubmit) =>
             h(Form, { onSubmit }, h('button', { ...needsWrite, class: 'small', 'aria-label': `${text} ${list ?? key}` }, text));

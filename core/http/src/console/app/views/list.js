@@ -14,12 +14,10 @@ import { ENTER_HINT, isSealed, valueArea, withDots } from '../values.js';
 export async function beginListEdit(origin, name, layer) {
     const isDrafted = replacedBy(origin.seen);
     const stored = itemsOf(name, await readList(layer, name)).flat();
-    const drafted = origin.seen.flatMap(({ key, value, mask }) => (value === null ? [] : [{ key, value, mask }]));
+    const drafted = origin.seen.flatMap(({ key, value, mask }) =>
+        value === null ? [] : [{ key, value, mask: mask ?? stored.find((old) => old.key === key && old.value === value)?.mask }],
+    );
     const items = itemsOf(name, [...stored.filter((old) => !isDrafted(old)), ...drafted]);
-    // What was typed or shown has no mask in the draft, so the stored items tell which fields are secrets.
-    for (const own of items.flat().filter(({ value }) => stored.every((old) => old.mask || old.value !== value))) {
-        own.mask ??= stored.some((old) => old.mask && old.rest === own.rest) ? '<hidden>' : undefined;
-    }
     return { ...origin, name, layer, items: items.filter(([first]) => first.index >= 0 || first.value) };
 }
 
