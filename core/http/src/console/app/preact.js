@@ -1,6 +1,6 @@
 // Preact's module for hooks needs an import map, which would be an inline script. So index.html loads both as plain scripts.
 export const { h, render, Fragment } = window.preact;
-export const { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } = window.preactHooks;
+export const { useEffect, useErrorBoundary, useLayoutEffect, useMemo, useRef, useState } = window.preactHooks;
 
 /**
  * A value that several views show.

@@ -61,6 +61,22 @@ const shortAuthor = (author = '') => h('span', { title: author }, author.replace
 export const pages = (view, at, name, next) =>
     row(at[name] && link('First page', view, { ...at, [name]: null }), next && link('Next page', view, { ...at, [name]: next }));
 
+/**
+ * Shows the beginning of something long, and a button for more.
+ * @param {{total: number, first: number, noun: string, show: (shown: number) => Children}} props
+ */
+export function Shortened({ total, first, noun, show }) {
+    const [shown, setShown] = useState(first);
+    return all(
+        show(shown),
+        total > shown && button(`Show more of ${count(total, noun)}`, () => setShown(4 * shown), { class: 'small more' }),
+    );
+}
+
+/** @template T @param {T[]} items @param {number} first @param {string} noun @param {(items: T[]) => Children} show */
+export const some = (items, first, noun, show) =>
+    h(Shortened, { total: items.length, first, noun, show: (shown) => show(items.slice(0, shown)) });
+
 /** On a phone each row becomes a card. @param {string[]} titles @param {Children[][]} rows @param {string} ifEmpty */
 export function table(titles, rows, ifEmpty = '') {
     if (rows.length === 0) {

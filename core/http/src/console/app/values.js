@@ -1,9 +1,12 @@
 // Values, differences and dry runs as people read them.
 import { h, useState } from './preact.js';
 import { Problem } from './api.js';
-import { all, area, badge, button, link, muted, note, table, time } from './ui.js';
+import { Shortened, all, area, badge, button, link, muted, note, table, time } from './ui.js';
+import { marked } from './unseen.js';
 
 const ROWS_MAX = 50;
+
+const CHARS_MAX = 2000;
 
 /** @typedef {(key: string, namespace?: string) => void} Reveal */
 
@@ -58,12 +61,28 @@ export function value(key, text, reveal) {
     } else if (isSealed(text)) {
         return badge('info', 'sealed');
     }
-    const code = h('code', { class: 'value', tabIndex: text.length > 200 || text.includes('\n') ? 0 : undefined }, withDots(text));
-    return all(code, isHidden(text) && button('Show', () => reveal(key), { class: 'small', 'aria-label': `Show ${key}` }));
+    const whole = withDots(text);
+    /** @param {number} shown */
+    const show = (shown) =>
+        h(
+            'code',
+            { class: 'value', tabIndex: text.length > 200 || text.includes('\n') ? 0 : undefined },
+            marked(whole.slice(0, shown), { isLast: shown >= whole.length }),
+        );
+    return all(
+        h(Shortened, { total: whole.length, first: CHARS_MAX, noun: 'character', show }),
+        isHidden(text) && revealButton(key, reveal),
+    );
 }
 
+/** @param {string} key @param {Reveal} reveal */
+export const revealButton = (key, reveal) => button('Show', () => reveal(key), { class: 'small', 'aria-label': `Show ${key}` });
+
+/** @param {string} key */
+export const keyName = (key) => h('code', null, marked(key));
+
 /** @param {{changes: Api['Change'][], reveal: Reveal, titles?: string[], name?: (change: Api['Change']) => Children}} props */
-export function Changes({ changes, reveal, titles = ['Before', 'After'], name = (change) => h('code', null, change.key) }) {
+export function Changes({ changes, reveal, titles = ['Before', 'After'], name = (change) => keyName(change.key) }) {
     const [shown, setShown] = useState(ROWS_MAX);
     /** @param {string} tone @param {string} key @param {string} [text] */
     const side = (tone, key, text) => h('div', { class: tone }, value(key, text, reveal));

@@ -66,4 +66,16 @@ describe('previews', { timeout: 900_000 }, () => {
         const markers = nodes.filter(({ role }) => role?.value === 'ListMarker').map(({ name }) => name.value.trim());
         assert.deepEqual(markers, ['0.', '1.', '3.']);
     });
+
+    test('shows white space at the ends and invisible characters, and warns of them behind a mask', async () => {
+        await store('unseen', { host: 'db1', name: 'a b', password: 'old' });
+        for (const [key, text] of Object.entries({ host: ' db2\n', name: 'a b\u200b\u00a0c\u202ed  ', password: 'hunter2\n' })) {
+            await person.open('browse?ns=unseen');
+            await person.edit(key, text);
+        }
+        await person.sees('The value of password has white space at an end');
+        const signs = await person.page.locator('.unseen').evaluateAll((marks) => marks.map((mark) => mark.dataset.sign));
+        assert.deepEqual(signs, ['·', '↵', 'U+200B', 'U+00A0', 'U+202E', '·×2']);
+        await person.inspect('unseen');
+    });
 });

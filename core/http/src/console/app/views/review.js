@@ -4,7 +4,8 @@ import { Problem, send, useApi } from '../api.js';
 import { draft, draftOf, setDraft, unitsOf, valuesOf } from '../draft.js';
 import { save } from '../save.js';
 import { Form, address, all, button, field, go, link, loaded, note, reasonField, row, submit } from '../ui.js';
-import { differences, value, verdict } from '../values.js';
+import { hasUnseen } from '../unseen.js';
+import { differences, isHidden, isSealed, value, verdict } from '../values.js';
 import { discardWork, useWork, work } from '../work.js';
 
 const MODES = { now: 'Now', temporary: 'For a time', scheduled: 'At a time', rollout: 'As a rollout' };
@@ -97,7 +98,11 @@ function Unsaved({ list }) {
             ? note('warn', progress)
             : isOutdated
               ? conflict(refusal?.namespace ?? list[0].namespace, Problem.is(tried.error, 'other-epoch'))
-              : loaded(tried, (data) => [differences(data.differences, tried.reveal), (!isRollout || !data.accepted) && verdict(data)]),
+              : loaded(tried, (data) => [
+                    differences(data.differences, tried.reveal),
+                    unseenInSecrets(data),
+                    (!isRollout || !data.accepted) && verdict(data),
+                ]),
         h(
             Form,
             { onSubmit },
@@ -127,6 +132,16 @@ function Unsaved({ list }) {
             row(submit('Save', !tried.data?.accepted || removesForGood || movesLater), button('Discard the draft', discard)),
         ),
     );
+}
+
+/** A mask would hide the line break of a pasted password. @param {Api['Tried']} tried */
+function unseenInSecrets(tried) {
+    return tried.differences.flatMap(({ namespace, changes }) => {
+        const masked = new Set(changes.filter(({ after = '' }) => isHidden(after) || isSealed(after)).map(({ key }) => key));
+        return draftOf(namespace)
+            .filter((change) => masked.has(change.key) && hasUnseen(change.value ?? ''))
+            .map(({ key }) => note('warn', `The value of ${key} has white space at an end, or invisible characters.`));
+    });
 }
 
 /** @param {string} ns @param {boolean} isRestored */
