@@ -6,5 +6,6 @@ type Query = Record<string, string | number | boolean | (string | number)[] | nu
 interface Window {
   preact: typeof import('preact');
   preactHooks: typeof import('preact/hooks');
+  Diff: typeof import('diff');
   oidc: typeof import('oidc-client-ts');
 }

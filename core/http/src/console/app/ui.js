@@ -77,7 +77,7 @@ export function Shortened({ total, first, noun, show }) {
 export const some = (items, first, noun, show) =>
     h(Shortened, { total: items.length, first, noun, show: (shown) => show(items.slice(0, shown)) });
 
-/** On a phone each row becomes a card. @param {string[]} titles @param {Children[][]} rows @param {string} ifEmpty */
+/** The last cell of a short row spans the rest. On a phone each row becomes a card. @param {string[]} titles @param {Children[][]} rows @param {string} ifEmpty */
 export function table(titles, rows, ifEmpty = '') {
     if (rows.length === 0) {
         return h('p', { class: 'empty' }, ifEmpty);
@@ -86,7 +86,10 @@ export function table(titles, rows, ifEmpty = '') {
         h(
             'tr',
             null,
-            cells.map((cell, i) => h('td', { 'data-title': titles[i] }, h('div', null, cell))),
+            cells.map((cell, i) => {
+                const colSpan = i === cells.length - 1 ? titles.length - i : 1;
+                return h('td', { 'data-title': colSpan > 1 ? undefined : titles[i], colSpan }, h('div', null, cell));
+            }),
         ),
     );
     return h(

@@ -1,10 +1,8 @@
-// Values, differences and dry runs as people read them.
-import { h, useState } from './preact.js';
+// Values and dry runs as people read them.
+import { h } from './preact.js';
 import { Problem } from './api.js';
-import { Shortened, all, area, badge, button, link, muted, note, table, time } from './ui.js';
+import { Shortened, all, area, badge, button, link, muted, note, time } from './ui.js';
 import { marked } from './unseen.js';
-
-const ROWS_MAX = 50;
 
 const CHARS_MAX = 2000;
 
@@ -80,34 +78,6 @@ export const revealButton = (key, reveal) => button('Show', () => reveal(key), {
 
 /** @param {string} key */
 export const keyName = (key) => h('code', null, marked(key));
-
-/** @param {{changes: Api['Change'][], reveal: Reveal, titles?: string[], name?: (change: Api['Change']) => Children}} props */
-export function Changes({ changes, reveal, titles = ['Before', 'After'], name = (change) => keyName(change.key) }) {
-    const [shown, setShown] = useState(ROWS_MAX);
-    /** @param {string} tone @param {string} key @param {string} [text] */
-    const side = (tone, key, text) => h('div', { class: tone }, value(key, text, reveal));
-    const rows = changes
-        .slice(0, shown)
-        .map((change) => [name(change), side('old', change.key, change.before), side('new', change.key, change.after)]);
-    return h(
-        'div',
-        { class: 'changes' },
-        table(['Key', ...titles], rows, 'No value differs.'),
-        changes.length > shown && button(`Show more of ${changes.length}`, () => setShown(4 * shown)),
-    );
-}
-
-/** @param {Api['Difference'][]} list @param {Reveal} reveal */
-export function differences(list, reveal) {
-    return list.map(({ namespace, changes }) =>
-        h(
-            'section',
-            { key: namespace },
-            h('h2', null, link(namespace, 'browse', { ns: namespace })),
-            h(Changes, { changes, reveal: (key) => reveal(key, namespace) }),
-        ),
-    );
-}
 
 /** What stands against a write, and what it would end. @param {Api['Tried']} tried */
 export function verdict(tried) {

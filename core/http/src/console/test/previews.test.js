@@ -78,4 +78,45 @@ describe('previews', { timeout: 900_000 }, () => {
         assert.deepEqual(signs, ['·', '↵', 'U+200B', 'U+00A0', 'U+202E', '·×2']);
         await person.inspect('unseen');
     });
+
+    test('shows one changed line of many in the preview, the history and a comparison, with its secrets masked', async () => {
+        const prices = Object.fromEntries(Array.from({ length: 60 }, (_, i) => [`article-${i}`, 100 + i]));
+        const json = (price, indent) => JSON.stringify({ ...prices, 'article-59': price, password: `hunter${price}` }, null, indent);
+        await store('prices/old', { json: json(159, 2), flat: json(159) });
+        await store('prices/new', { json: json(159, 2), flat: json(159) });
+        await store('prices/new', { json: json(15, 2), flat: json(15) });
+        for (const view of ['compare?from=prices/new&to=prices/old', 'history?ns=prices/new']) {
+            await person.open(view);
+            await person.sees('57 equal lines', 'Masked parts may differ');
+            const changed = await person.page.locator('.line:is(.old, .new)').allTextContents();
+            assert.deepEqual(changed, [
+                '1−"article-59":159,',
+                '1+"article-59":15,',
+                '61−  "article-59": 159,\n',
+                '61+  "article-59": 15,\n',
+            ]);
+            await person.inspect(`lines-${view.split('?')[0]}`);
+        }
+        await person.click('Undo this commit');
+        await person.sees('61+ "article-59": 159,');
+        assert.doesNotMatch(person.received, /hunter/);
+        await person.click('Show json');
+        await person.sees('62+ "password": "hunter159"');
+    });
+
+    test('stays quick with huge values', async (context) => {
+        const lines = (line) => Array.from({ length: 60_000 }, (_, i) => line(i)).join('\n');
+        for (const word of ['a', 'b']) {
+            await store('huge', {
+                all: lines((i) => word + i),
+                one: lines((i) => (i === 50_000 ? word : i)),
+                blank: word + ' \t'.repeat(200_000),
+            });
+        }
+        const begin = Date.now();
+        await person.open('history?ns=huge');
+        await person.sees('differ too much', '50001+b');
+        context.diagnostic(`the history of huge values: ${Date.now() - begin} ms`);
+        assert.ok((await person.page.locator('main *').count()) < 5000);
+    });
 });

@@ -121,9 +121,12 @@ export class RandomEditor {
             await this.person.click('Compare my draft with the new values');
         }
         await this.person.sees('accept this');
-        const preview = await this.page
-            .locator('.changes tbody tr')
-            .evaluateAll((rows) => rows.map((row) => [0, 2].map((i) => row.cells[i].querySelector('code')?.textContent)));
+        const preview = await this.page.locator('.changes tbody tr').evaluateAll((rows) =>
+            rows.map((row) => {
+                const after = [...row.querySelectorAll('.new > code, .line:not(.old) > code')].map((code) => code.textContent);
+                return [row.cells[0].textContent, after.length > 0 ? after.join('') : undefined];
+            }),
+        );
         await this.person.click('Save');
         await this.person.sees('Saved as');
         const [commit] = (await this.cluster.api(`GET history/${this.ns}?last=1`)).commits;

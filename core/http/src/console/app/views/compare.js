@@ -1,10 +1,11 @@
 // What differs between two environments, and copying from one into the draft.
 import { h, useState } from '../preact.js';
 import { useApi, useMissingGrant, wholeValue } from '../api.js';
+import { Changes } from '../changes.js';
 import { addToDraft, draft, unitsOf } from '../draft.js';
 import { listOf, readList, wholeList } from '../lists.js';
 import { Form, all, count, field, go, link, loaded, muted, note, pages, row, submit } from '../ui.js';
-import { Changes, isHidden, isSealed } from '../values.js';
+import { isHidden, isSealed, keyName } from '../values.js';
 
 /** @param {import('../ui.js').ViewProps} props */
 export function Compare({ at }) {
@@ -69,7 +70,7 @@ function Pair({ difference: { namespace, to: source, sealed, changes: list }, li
                 checked: chosen.includes(unit),
                 onChange: () => choose(chosen.includes(unit) ? chosen.filter((other) => other !== unit) : [...chosen, unit]),
             }),
-            h('code', null, key),
+            keyName(key),
         );
     return h(
         'section',

@@ -1,9 +1,9 @@
 // The past of a namespace or key.
 import { h } from '../preact.js';
 import { useApi } from '../api.js';
+import { Changes } from '../changes.js';
 import { withoutMark } from '../save.js';
 import { Form, all, badge, field, go, link, loaded, muted, note, pages, row, submit, time } from '../ui.js';
-import { Changes } from '../values.js';
 import { pathTitle } from './tree.js';
 
 /** @param {import('../ui.js').ViewProps} props */

@@ -1,11 +1,12 @@
 // Shows what the draft would do, and saves it.
 import { h, useState } from '../preact.js';
 import { Problem, send, useApi } from '../api.js';
+import { differences } from '../changes.js';
 import { draft, draftOf, setDraft, unitsOf, valuesOf } from '../draft.js';
 import { save } from '../save.js';
 import { Form, address, all, button, field, go, link, loaded, note, reasonField, row, submit } from '../ui.js';
 import { hasUnseen } from '../unseen.js';
-import { differences, isHidden, isSealed, value, verdict } from '../values.js';
+import { isHidden, isSealed, value, verdict } from '../values.js';
 import { discardWork, useWork, work } from '../work.js';
 
 const MODES = { now: 'Now', temporary: 'For a time', scheduled: 'At a time', rollout: 'As a rollout' };

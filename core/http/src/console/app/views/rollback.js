@@ -1,9 +1,10 @@
 // The ways back: a namespace or key to an earlier moment, or one commit in all its namespaces.
 import { h, useRef, useState } from '../preact.js';
 import { Problem, useApi } from '../api.js';
+import { differences } from '../changes.js';
 import { save } from '../save.js';
 import { Form, all, count, go, link, loaded, muted, note, reasonField, submit } from '../ui.js';
-import { differences, verdict } from '../values.js';
+import { verdict } from '../values.js';
 import { useWork } from '../work.js';
 
 /** @param {import('../ui.js').ViewProps} props */

@@ -1,6 +1,7 @@
 // What the cluster is about to do by itself: rollouts, temporary values and scheduled changes.
 import { h, useState } from '../preact.js';
 import { Problem, isOpen, refresh, send, useApi, useMissingGrant } from '../api.js';
+import { differences } from '../changes.js';
 import { addToDraft } from '../draft.js';
 import { isInList } from '../lists.js';
 import { withoutMark } from '../save.js';
@@ -23,7 +24,7 @@ import {
     table,
     time,
 } from '../ui.js';
-import { differences, isSealed, value } from '../values.js';
+import { isSealed, value } from '../values.js';
 import { useWork } from '../work.js';
 
 const TONES = /** @type {const} */ ({ running: 'info', paused: 'warn', promoted: 'good', aborted: 'bad' });
