@@ -227,4 +227,24 @@ describe('editing', { timeout: 1_800_000 }, () => {
         await person.open('browse?ns=alive');
         await person.sees('marker');
     });
+
+    test('gives a boolean a switch and a choice a menu', async () => {
+        await store('choices', { on: 'false', level: 'info', free: 'x' });
+        const rules = { on: 'type=boolean', level: 'one-of=info,"a, \\"b\\"",off', 'lev*': 'one-of=debug,"a, \\"b\\"",info' };
+        await cluster.api('PUT schemas/choices', { rules: { ...rules, free: 'description="not type=boolean or one-of=a,b"' } });
+        await person.open('browse?ns=choices');
+        await person.click('Edit on');
+        await person.page.getByRole('switch', { name: 'Value' }).check();
+        await person.inspect('switch');
+        await person.click('Add to the draft', 'Edit level');
+        await person.page.getByRole('combobox').selectOption('a, "b"');
+        assert.deepEqual((await person.page.locator('option').allTextContents()).sort(), ['a, "b"', 'info']);
+        await person.inspect('menu');
+        await person.click('Type a value');
+        assert.equal(await field('Value').inputValue(), 'a, "b"');
+        await person.click('Add to the draft');
+        await person.edit('free', 'y');
+        await save();
+        assert.deepEqual(await stored('choices'), { on: 'true', level: 'a, "b"', free: 'y' });
+    });
 });

@@ -1,6 +1,7 @@
 // Edits one value into the draft. A masked or cut text never gets into the field, so it cannot be saved.
 import { h, useState } from '../preact.js';
 import { wholeValue } from '../api.js';
+import { choiceField, choicesOf } from '../choices.js';
 import { addToDraft } from '../draft.js';
 import { Dialog, button, field, muted, note, row } from '../ui.js';
 import { ENTER_HINT, isHidden, isOneLine, isSealed, valueArea } from '../values.js';
@@ -18,6 +19,10 @@ export function KeyEditor({ edit, isTyped, onChange, onClose }) {
     const [whole, setWhole] = useState(isPartial || edit.seen[0]?.mask ? undefined : (drafted ?? entry?.value ?? ''));
     const [error, setError] = useState('');
     const text = edit.text ?? whole ?? '';
+    const [isFree, setFree] = useState(false);
+    const choices = isFree || whole === undefined ? [] : choicesOf(entry?.rule);
+    /** @param {string} typed */
+    const setText = (typed) => onChange({ ...edit, text: typed });
     const load = async () => {
         if (isTyped) {
             onChange({ ...edit, text: undefined });
@@ -26,7 +31,7 @@ export function KeyEditor({ edit, isTyped, onChange, onClose }) {
     };
     /** A phone has no Shift+Enter. */
     const addLine = () => {
-        onChange({ ...edit, text: `${text}\n` });
+        setText(`${text}\n`);
         document.querySelector('textarea')?.focus();
     };
     return h(
@@ -40,8 +45,12 @@ export function KeyEditor({ edit, isTyped, onChange, onClose }) {
                 addToDraft(edit, [{ key: entry?.key ?? key.trim(), value: edit.isEscaped ? text.split('${').join('$${') : text }]),
         },
         !entry && field('Key', { required: true, value: key, onInput: (event) => onChange({ ...edit, key: event.currentTarget.value }) }),
-        valueArea('Value', text, (typed) => onChange({ ...edit, text: typed }), { rows: 4, required: whole === undefined }),
-        isOneLine(text) && row(muted(ENTER_HINT), button('Add a line', addLine, { class: 'small' })),
+        choices.length > 0
+            ? [choiceField(choices, text, setText), row(button('Type a value', () => setFree(true), { class: 'small' }))]
+            : [
+                  valueArea('Value', text, setText, { rows: 4, required: whole === undefined }),
+                  isOneLine(text) && row(muted(ENTER_HINT), button('Add a line', addLine, { class: 'small' })),
+              ],
         text.includes('${') &&
             h(
                 'label',
