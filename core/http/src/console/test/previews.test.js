@@ -119,4 +119,18 @@ describe('previews', { timeout: 900_000 }, () => {
         context.diagnostic(`the history of huge values: ${Date.now() - begin} ms`);
         assert.ok((await person.page.locator('main *').count()) < 5000);
     });
+
+    test('tells applications that bind a key from those that only watch it', async () => {
+        await store('readers', { size: 1, sise: 2, unused: 3 });
+        const keys = [
+            { layer: 'readers', key: 'size', applications: ['billing', 'shop'], onlyWatching: ['billing'] },
+            { layer: 'readers', key: 'sise', applications: ['shop'], onlyWatching: ['shop'] },
+        ];
+        await person.page.route(/\/v1\/usage\//, (route) => route.fulfill({ json: { keys, silent: 0 } }));
+        await person.open('browse?ns=readers');
+        await person.sees('Its code may still read it');
+        const cells = await person.page.locator('[data-title="Read by"]').allInnerTexts();
+        assert.deepEqual(cells.sort(), ['none seen', 'only watched by shop', 'shop\nonly watched by billing']);
+        await person.inspect('readers');
+    });
 });

@@ -37,7 +37,6 @@ export function Entries({ at, hasChildren }) {
     function cells({ list, entries }) {
         const entry = entries.reduce((a, b) => (b.changed.revision > a.changed.revision ? b : a));
         const { key, layer } = entry;
-        const readers = usage?.keys.find((each) => each.key === key && each.layer === layer)?.applications.join(', ');
         const own = drafted.filter((each) => (list ? isInList(list, each.key) : each.key === key));
         const begin = async () => {
             const seen = await withMasks(ns, own);
@@ -54,7 +53,7 @@ export function Entries({ at, hasChildren }) {
                 entry.overrides.length > 0 && muted(`over ${entry.overrides.join(', ')}`),
             ),
             authorship(entry.changed),
-            readers ?? muted(usage && usage.silent === 0 ? 'none seen' : 'unknown'),
+            readers(usage, entries),
             row(
                 change(layer === ns ? 'Edit' : 'Override', begin),
                 layer === ns && change('Remove', () => addToDraft(origin, list ? wholeList(list, []) : [{ key, value: null }])),
@@ -116,10 +115,25 @@ export function Entries({ at, hasChildren }) {
                 rowsOf(entries, lists).map(cells),
                 at.filter ? 'No key has this text. Try a shorter one.' : 'There are no keys here yet. Add the first one above.',
             ),
+            usage?.keys.some((each) => each.onlyWatching?.length) &&
+                row(
+                    muted('“Only watched”: the application has bound no bean to the key. Its code may still read it from the Environment.'),
+                ),
             pages('browse', at, 'after', next),
         ]),
         editor,
     );
+}
+
+/** An application that binds any key of a list reads the list. @param {Api['Usage'] | undefined} usage @param {Api['Entry'][]} entries */
+function readers(usage, entries) {
+    const found = usage?.keys.filter(({ key, layer }) => entries.some((entry) => entry.key === key && entry.layer === layer)) ?? [];
+    if (found.length === 0) {
+        return muted(usage?.silent === 0 ? 'none seen' : 'unknown');
+    }
+    const bound = new Set(found.flatMap((each) => each.applications.filter((name) => !each.onlyWatching?.includes(name))));
+    const watching = new Set(found.flatMap((each) => each.applications.filter((name) => !bound.has(name))));
+    return all([...bound].join(', '), watching.size > 0 && muted(`only watched by ${[...watching].join(', ')}`));
 }
 
 /** @typedef {{list?: string, entries: Api['Entry'][]}} Row one key, or the keys of a list */
