@@ -1,10 +1,12 @@
 // A difference as previews, history and comparisons show it.
 import { h } from './preact.js';
 import { LineDifference, isLong } from './lines.js';
-import { all, link, muted, row, some, table } from './ui.js';
+import { all, link, muted, row, some, table, time } from './ui.js';
 import { isHidden, isSealed, keyName, revealButton, value, withDots } from './values.js';
 
 const ROWS_MAX = 50;
+
+const MOVED_KEYS_MAX = 10;
 
 /** @typedef {import('./values.js').Reveal} Reveal */
 
@@ -23,25 +25,54 @@ export function sides({ key, before, after }, reveal, titles = ['Before', 'After
     ];
 }
 
-/** @param {{changes: Api['Change'][], reveal: Reveal, titles?: string[], name?: (change: Api['Change']) => Children}} props */
-export function Changes({ changes, reveal, titles = ['Before', 'After'], name = (change) => keyName(change.key) }) {
-    /** @param {Api['Change']} change */
-    const cells = (change) => [name(change), ...sides(change, reveal, titles)];
-    return h(
-        'div',
-        { class: 'changes' },
-        some(changes, ROWS_MAX, 'key', (shown) => table(['Key', ...titles], shown.map(cells), 'No value differs.')),
+/** @typedef {Pick<Api['Difference'], 'changes' | 'moves' | 'expiries'>} Difference also a commit; older nodes send only its changes */
+
+/** @typedef {Api['Moves'][number]} Move */
+
+/** @param {Difference} difference */
+export const isEmpty = ({ changes, moves, expiries }) => changes.length === 0 && !moves?.length && !expiries?.length;
+
+/** @param {Move} move */
+export const movedKeys = ({ keys }) => some(keys, MOVED_KEYS_MAX, 'key', (shown) => shown.map((key) => h('div', null, keyName(key))));
+
+/** @param {Move} move */
+export const place = ({ follows }) => (follows === undefined ? 'first' : all('after ', keyName(follows)));
+
+/** With seconds, since two expiries may differ by less than a minute. @param {string} [end] */
+const lifetime = (end) => (end ? all('until ', time(end, 'medium')) : 'permanent');
+
+/**
+ * @param {object} props
+ * @param {Difference} props.difference
+ * @param {Reveal} props.reveal
+ * @param {string[]} [props.titles] of the two sides
+ * @param {(change: Api['Change']) => Children} [props.name]
+ * @param {(move: Move) => Children} [props.moved]
+ */
+export function Changes({ difference, reveal, titles = ['Before', 'After'], name = ({ key }) => keyName(key), moved = movedKeys }) {
+    const { changes, moves = [], expiries = [] } = difference;
+    return all(
+        isEmpty(difference) && h('p', { class: 'empty' }, 'No value differs.'),
+        part('changes', ['Key', ...titles], changes, (change) => [name(change), ...sides(change, reveal, titles)]),
+        part('moves', ['Order of keys', 'New place'], moves, (move) => [moved(move), place(move)]),
+        part('expiries', ['Expiry of', ...titles], expiries, ({ key, before, after }) => [keyName(key), lifetime(before), lifetime(after)]),
     );
+}
+
+/** @template T @param {string} kind @param {string[]} titles @param {T[]} items @param {(item: T) => Children[]} cells */
+function part(kind, titles, items, cells) {
+    const rows = some(items, ROWS_MAX, 'row', (shown) => table(titles, shown.map(cells)));
+    return items.length > 0 && h('div', { class: `difference ${kind}` }, rows);
 }
 
 /** @param {Api['Difference'][]} list @param {Reveal} reveal */
 export function differences(list, reveal) {
-    return list.map(({ namespace, changes }) =>
+    return list.map(({ namespace, ...difference }) =>
         h(
             'section',
             { key: namespace },
             h('h2', null, link(namespace, 'browse', { ns: namespace })),
-            h(Changes, { changes, reveal: (key) => reveal(key, namespace) }),
+            h(Changes, { difference, reveal: (key) => reveal(key, namespace) }),
         ),
     );
 }

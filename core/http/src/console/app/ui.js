@@ -46,9 +46,9 @@ export const reasonField = (value, onChange, required = false) =>
 /** @param {number} number @param {string} noun */
 export const count = (number, noun) => `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
 
-/** @param {string} instant */
-export const time = (instant) =>
-    h('time', { dateTime: instant, title: instant }, new Date(instant).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' }));
+/** @param {string} instant @param {'short' | 'medium'} timeStyle */
+export const time = (instant, timeStyle = 'short') =>
+    h('time', { dateTime: instant, title: instant }, new Date(instant).toLocaleString([], { dateStyle: 'medium', timeStyle }));
 
 /** @param {Api['Authorship']} made */
 export const authorship = (made) =>

@@ -96,6 +96,16 @@ export class Cluster {
 
     /** Sends a request as the administrator. */
     async api(line, body) {
+        return JSON.parse(await this.answer(line, body));
+    }
+
+    /** Returns the keys of a namespace in their order, which an object would lose for those that are numbers. */
+    async keys(namespace) {
+        const text = await this.answer(`GET namespaces/${namespace}`);
+        return Object.keys(JSON.parse(text).values).sort((a, b) => text.lastIndexOf(`"${a}":`) - text.lastIndexOf(`"${b}":`));
+    }
+
+    async answer(line, body) {
         const [method, target] = line.split(' ');
         const headers = { Authorization: `Bearer ${await this.provider.token('root')}` };
         const response = await fetch(`http://127.0.0.1:${apiPort(this.backend)}/v1/${target}`, {
@@ -103,9 +113,9 @@ export class Cluster {
             headers,
             body: typeof body === 'object' ? JSON.stringify(body) : body,
         });
-        const json = await response.json();
-        assert.ok(response.ok, `${line}: ${json.detail}`);
-        return json;
+        const text = await response.text();
+        assert.ok(response.ok, `${line}: ${text}`);
+        return text;
     }
 
     async stop() {

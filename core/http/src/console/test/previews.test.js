@@ -10,6 +10,8 @@ let person;
 
 const store = (namespace, values) => cluster.api(`PATCH namespaces/${namespace}`, { values });
 const stored = async (namespace) => (await cluster.api(`GET namespaces/${namespace}`)).values;
+const replace = (namespace, keys) =>
+    cluster.api(`PUT namespaces/${namespace}`, `{"values": {${keys.map((key) => `"${key}": "x"`).join()}}}`);
 const field = (label) => person.page.getByRole('textbox', { name: label, exact: true });
 
 async function save() {
@@ -132,5 +134,35 @@ describe('previews', { timeout: 900_000 }, () => {
         const cells = await person.page.locator('[data-title="Read by"]').allInnerTexts();
         assert.deepEqual(cells.sort(), ['none seen', 'only watched by shop', 'shop\nonly watched by billing']);
         await person.inspect('readers');
+    });
+
+    test('shows a commit that only moves keys, and undoes it', async () => {
+        await replace('moved', ['/admin/**', '/shop/**', '/**']);
+        await replace('moved', ['/**', '/admin/**', '/shop/**']);
+        await person.open('history?ns=moved');
+        await person.sees('New place/**first');
+        assert.doesNotMatch(await person.text(), /No value differs/);
+        await person.inspect('moves');
+        await person.click('Undo this commit');
+        await person.sees('New place/**after /shop/**');
+        await person.click('Undo');
+        await person.sees('Saved as');
+        assert.deepEqual(await cluster.keys('moved'), ['/admin/**', '/shop/**', '/**']);
+    });
+
+    test('shows the expiry that a save sets or ends, also of a secret', async () => {
+        await store('expiring', { password: 'old' });
+        await person.open('browse?ns=expiring');
+        await person.edit('password', 'new');
+        await person.page.getByLabel('For a time').check();
+        await person.sees(/Expiry of.*passwordpermanentuntil \w+ \d/);
+        await person.inspect('expiries');
+        await save();
+        await person.open('browse?ns=expiring');
+        await person.edit('password', 'new');
+        await person.sees(/passworduntil \w+ \d.*permanent/);
+        await save();
+        await person.open('history?ns=expiring');
+        await person.sees(/passworduntil \w+ \d.*permanent.*passwordpermanentuntil \w+ \d/);
     });
 });

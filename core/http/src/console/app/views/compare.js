@@ -41,7 +41,8 @@ export function Compare({ at }) {
 }
 
 /** @param {{difference: Api['Difference'], lists?: string[], base: string, reveal: import('../values.js').Reveal}} props */
-function Pair({ difference: { namespace, to: source, sealed, changes: list }, lists, base, reveal }) {
+function Pair({ difference, lists, base, reveal }) {
+    const { namespace, to: source, sealed, changes: list } = difference;
     const missing = useMissingGrant([namespace]);
     const [chosen, choose] = useState(/** @type {string[]} */ ([]));
     const drafted = unitsOf(draft.use().filter((change) => change.namespace === namespace)).length;
@@ -79,7 +80,7 @@ function Pair({ difference: { namespace, to: source, sealed, changes: list }, li
             Form,
             { onSubmit: copy },
             h('h2', null, namespace),
-            h(Changes, { changes: list, reveal: (key) => reveal(key, namespace), name, titles: [namespace, source] }),
+            h(Changes, { difference, reveal: (key) => reveal(key, namespace), name, titles: [namespace, source] }),
             row(
                 submit('Copy the chosen keys into the draft', chosen.length === 0),
                 muted(obstacle),

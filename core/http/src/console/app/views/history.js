@@ -1,7 +1,7 @@
 // The past of a namespace or key.
 import { h } from '../preact.js';
 import { useApi } from '../api.js';
-import { Changes } from '../changes.js';
+import { Changes, isEmpty } from '../changes.js';
 import { withoutMark } from '../save.js';
 import { Form, all, badge, field, go, link, loaded, muted, note, pages, row, submit, time } from '../ui.js';
 import { pathTitle } from './tree.js';
@@ -22,10 +22,10 @@ export function History({ at }) {
                 rolledBackBy && badge('info', `undone by ${rolledBackBy}`),
             ),
             reason && h('p', null, withoutMark(reason)),
-            h(Changes, { changes: commit.changes, reveal: page.reveal }),
+            h(Changes, { difference: commit, reveal: page.reveal }),
             row(
                 link('Roll back to before this', 'rollback', { ns, key, to: revision - 1 }),
-                commit.changes.length > 0 && link('Undo this commit', 'undo', { ns, revision }),
+                !isEmpty(commit) && link('Undo this commit', 'undo', { ns, revision }),
                 link('Compare with now', 'difference', { ns, from: revision }),
                 link('Who has it', 'arrival', { ns, revision }),
             ),
@@ -48,7 +48,7 @@ export function Difference({ at }) {
         pathTitle(at.ns, 'Two moments of '),
         moments(at),
         loaded(found, (data) => [
-            h(Changes, { changes: data.changes, reveal: found.reveal, titles: [`At ${at.from}`, at.to ? `At ${at.to}` : 'Now'] }),
+            h(Changes, { difference: data, reveal: found.reveal, titles: [`At ${at.from}`, at.to ? `At ${at.to}` : 'Now'] }),
             row(link(`Roll back to ${at.from}`, 'rollback', { ns: at.ns, to: at.from })),
         ]),
     );

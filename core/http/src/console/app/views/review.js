@@ -45,10 +45,13 @@ function Unsaved({ list }) {
     const isRollout = timing.mode === 'rollout';
     const query = { dryRun: true };
     const tried = useApi('Tried', 'transactions', { query, body: transaction(list) });
+    const isTemporary = timing.mode === 'temporary';
+    const timed = useApi('Tried', isTemporary ? 'transactions' : '', { query, body: isTemporary && transaction(list, timing) });
+    const preview = isTemporary ? timed : tried;
     const plan = useApi('RolloutStarted', isRollout ? 'rollouts' : '', { query, body: rollout(list, timing) });
     const refusal = tried.data?.refusal;
     const isOutdated = Problem.is(refusal ? Problem.of(refusal) : tried.error, 'conflict', 'other-epoch');
-    const removesForGood = timing.mode === 'temporary' && units.some((unit) => unit.every((change) => change.value === null));
+    const removesForGood = isTemporary && units.some((unit) => unit.every((change) => change.value === null));
     const moved = list.filter((change) => change.moves);
     const movesLater = timing.mode !== 'now' && moved.length > 0;
 
@@ -99,8 +102,8 @@ function Unsaved({ list }) {
             ? note('warn', progress)
             : isOutdated
               ? conflict(refusal?.namespace ?? list[0].namespace, Problem.is(tried.error, 'other-epoch'))
-              : loaded(tried, (data) => [
-                    differences(data.differences, tried.reveal),
+              : loaded(preview, (data) => [
+                    differences(data.differences, preview.reveal),
                     unseenInSecrets(data),
                     (!isRollout || !data.accepted) && verdict(data),
                 ]),
@@ -119,7 +122,7 @@ function Unsaved({ list }) {
                 ]),
             timing.mode === 'scheduled' &&
                 note('info', 'Above is what it would do now. Nothing ends before it is due, and it is checked again then.'),
-            timing.mode === 'temporary' &&
+            isTemporary &&
                 tried.data?.endedTemporaryValues?.map(({ namespace, key, restores }) =>
                     note(
                         'info',
@@ -130,7 +133,7 @@ function Unsaved({ list }) {
             removesForGood && note('bad', 'A removal cannot be temporary. Take it out of the draft, or save now.'),
             movesLater && note('bad', 'A change of order is for everybody and for good. Take it out of the draft, or save now.'),
             reasonField(reason, (typed) => setTiming({ ...timing, reason: typed }), true),
-            row(submit('Save', !tried.data?.accepted || removesForGood || movesLater), button('Discard the draft', discard)),
+            row(submit('Save', !preview.data?.accepted || removesForGood || movesLater), button('Discard the draft', discard)),
         ),
     );
 }

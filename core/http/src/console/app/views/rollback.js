@@ -1,7 +1,7 @@
 // The ways back: a namespace or key to an earlier moment, or one commit in all its namespaces.
 import { h, useRef, useState } from '../preact.js';
 import { Problem, useApi } from '../api.js';
-import { differences } from '../changes.js';
+import { differences, isEmpty } from '../changes.js';
 import { save } from '../save.js';
 import { Form, all, count, go, link, loaded, muted, note, reasonField, submit } from '../ui.js';
 import { verdict } from '../values.js';
@@ -33,7 +33,7 @@ export function Rollback({ at: { ns, key, to } }) {
 export function Undo({ at: { ns, revision } }) {
     return all(
         h('h1', null, `Undo revision ${revision}`),
-        muted('Its keys and lists get their values from before it, even if they were changed since. Schemas stay as they are.'),
+        muted('Its keys and lists get their values and places from before it, even if they were changed since. Schemas stay as they are.'),
         h(Preview, { ns, action: 'Undo', path: 'reverts/-', query: { revision } }),
     );
 }
@@ -48,7 +48,7 @@ function Preview({ ns, action, path, query, body }) {
     const seen = useRef(tried.data?.position);
     seen.current ??= tried.data?.position;
     async function onSubmit() {
-        const changed = tried.data?.differences.filter(({ changes }) => changes.length > 0).map(({ namespace }) => namespace) ?? [];
+        const changed = tried.data?.differences.filter((each) => !isEmpty(each)).map(({ namespace }) => namespace) ?? [];
         const [namespace = ns, ...others] = changed;
         const { revision } = await save({ ...request, path, ifMatch: seen.current, namespace, reason }, report).catch((error) => {
             seen.current = undefined;
