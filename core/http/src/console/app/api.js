@@ -109,7 +109,10 @@ async function request(path, { query, body, method = body ? 'POST' : 'GET', ifMa
         credentials: 'omit',
         signal: AbortSignal.timeout(ANSWER_MAX_MILLIS),
     }).catch(() => undefined);
-    const json = await response?.json().catch(() => undefined);
+    const json = await response
+        ?.text()
+        .then(parse)
+        .catch(() => undefined);
     if (!response || !json || (!response.ok && !json.detail)) {
         throw new Problem(
             'lost',
@@ -124,6 +127,16 @@ async function request(path, { query, body, method = body ? 'POST' : 'GET', ifMa
         setToken('', `The node refused your token: ${json.detail}. Log in again, or tell the node’s administrator.`);
     }
     throw Problem.of(json);
+}
+
+/** Adds `keysInOrder` to an answer with values, since an object puts names that are numbers first. @param {string} text */
+function parse(text) {
+    const json = JSON.parse(text);
+    if (json.namespace && json.values) {
+        const prefixed = text.replace(/"([^"\\]*(?:\\.[^"\\]*)*"(\s*:)?)/g, (string, rest, colon) => (colon ? `"_${rest}` : string));
+        json.keysInOrder = Object.keys(JSON.parse(prefixed)._values).map((name) => name.slice(1));
+    }
+    return json;
 }
 
 /** Lets all views read again. @param {string} [position] of a write that they must show */

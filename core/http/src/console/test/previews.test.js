@@ -165,4 +165,34 @@ describe('previews', { timeout: 900_000 }, () => {
         await person.open('history?ns=expiring');
         await person.sees(/passworduntil \w+ \d.*permanent.*passwordpermanentuntil \w+ \d/);
     });
+
+    test('copies a key with its place, and then the order alone', async () => {
+        await replace('from', ['/admin/**', '/**', '500', '404']);
+        await replace('to', ['/**', '404', '500']);
+        await person.open('compare?from=from&to=to');
+        await person.page.getByRole('checkbox', { name: '/admin/**' }).check();
+        await person.inspect('compare-order');
+        await person.click('Copy the chosen keys into the draft', 'Review 2 changes');
+        await person.sees('/admin/**first');
+        await save();
+        assert.deepEqual(await cluster.keys('to'), ['/admin/**', '/**', '404', '500']);
+        await person.open('compare?from=from&to=to');
+        await person.page.getByRole('checkbox').check();
+        await person.click('Copy the chosen keys into the draft', 'Review 1 change');
+        await save();
+        assert.deepEqual(await cluster.keys('to'), await cluster.keys('from'));
+    });
+
+    test('copies without the order if the cluster cannot store one', async () => {
+        await replace('new', ['b', 'a']);
+        await person.page.route(/\/v1\/head/, async (route) =>
+            route.fulfill({ json: { ...(await cluster.api('GET head')), keepsOrder: false } }),
+        );
+        await person.open('compare?from=new&to=old');
+        await person.page.getByRole('checkbox', { name: 'a', exact: true }).check();
+        await person.page.getByRole('checkbox', { name: 'b', exact: true }).check();
+        await person.click('Copy the chosen keys into the draft', 'Review 2 changes');
+        await save();
+        assert.deepEqual(await cluster.keys('old'), ['a', 'b']);
+    });
 });

@@ -1,9 +1,10 @@
 // What differs between two environments, and copying from one into the draft.
 import { h, useState } from '../preact.js';
 import { useApi, useMissingGrant, wholeValue } from '../api.js';
-import { Changes } from '../changes.js';
-import { addToDraft, draft, unitsOf } from '../draft.js';
+import { Changes, movedKeys } from '../changes.js';
+import { addToDraft, draft, draftOf, unitsOf } from '../draft.js';
 import { listOf, readList, wholeList } from '../lists.js';
+import { copiedOrder } from '../order.js';
 import { Form, all, count, field, go, link, loaded, muted, note, pages, row, submit } from '../ui.js';
 import { isHidden, isSealed, keyName } from '../values.js';
 
@@ -40,13 +41,20 @@ export function Compare({ at }) {
     );
 }
 
+/** No key has a line break. @param {import('../changes.js').Move} move */
+const idOf = ({ keys }) => keys.join('\n') + '\n';
+
 /** @param {{difference: Api['Difference'], lists?: string[], base: string, reveal: import('../values.js').Reveal}} props */
 function Pair({ difference, lists, base, reveal }) {
-    const { namespace, to: source, sealed, changes: list } = difference;
+    const { namespace, to: source, sealed, changes: list, moves = [] } = difference;
     const missing = useMissingGrant([namespace]);
     const [chosen, choose] = useState(/** @type {string[]} */ ([]));
     const drafted = unitsOf(draft.use().filter((change) => change.namespace === namespace)).length;
     const obstacle = missing ?? (sealed && 'Sealed values always differ, and cannot be copied');
+
+    const added = new Set(list.filter(({ before }) => before === undefined).map(({ key }) => key));
+    /** @param {import('../changes.js').Move} move */
+    const presentKeys = ({ keys }) => keys.filter((key) => !added.has(key));
 
     /** A masked value is fetched whole, so that no mask is copied. */
     async function copy() {
@@ -56,23 +64,33 @@ function Pair({ difference, lists, base, reveal }) {
                 after && isHidden(after) ? { key, value: await wholeValue(source, key), mask: after } : { key, value: after ?? null },
             );
         const wholes = chosen.filter((name) => lists?.includes(name)).map(async (name) => wholeList(name, await readList(source, name)));
-        addToDraft({ namespace, base }, (await Promise.all([...keys, ...wholes])).flat());
+        const values = (await Promise.all([...keys, ...wholes])).flat();
+        const copied = new Set([
+            ...values.map(({ key }) => key),
+            ...moves.filter((move) => chosen.includes(idOf(move))).flatMap(presentKeys),
+        ]);
+        const order = await copiedOrder(source, namespace, (key) => copied.has(key));
+        addToDraft({ namespace, base, seen: draftOf(namespace).filter((change) => change.order) }, [...values, ...order]);
         choose([]);
     }
 
-    /** The items of a list are chosen together. @param {Api['Change']} change */
-    const name = ({ key, after = '' }, unit = listOf(lists, key) ?? key) =>
+    /** @param {string} unit @param {Children} text @param {boolean} disabled */
+    const choice = (unit, text, disabled) =>
         h(
             'label',
-            null,
+            { class: 'choice' },
             h('input', {
                 type: 'checkbox',
-                disabled: Boolean(obstacle) || isSealed(after),
+                disabled,
                 checked: chosen.includes(unit),
                 onChange: () => choose(chosen.includes(unit) ? chosen.filter((other) => other !== unit) : [...chosen, unit]),
             }),
-            keyName(key),
+            h('div', null, text),
         );
+    /** The items of a list are chosen together. @param {Api['Change']} change */
+    const name = ({ key, after = '' }) => choice(listOf(lists, key) ?? key, keyName(key), Boolean(obstacle) || isSealed(after));
+    /** The place of an added key comes with its value. @param {import('../changes.js').Move} move */
+    const moved = (move) => (presentKeys(move).length > 0 ? choice(idOf(move), movedKeys(move), Boolean(missing)) : movedKeys(move));
     return h(
         'section',
         { class: 'card' },
@@ -80,7 +98,7 @@ function Pair({ difference, lists, base, reveal }) {
             Form,
             { onSubmit: copy },
             h('h2', null, namespace),
-            h(Changes, { difference, reveal: (key) => reveal(key, namespace), name, titles: [namespace, source] }),
+            h(Changes, { difference, reveal: (key) => reveal(key, namespace), name, moved, titles: [namespace, source] }),
             row(
                 submit('Copy the chosen keys into the draft', chosen.length === 0),
                 muted(obstacle),
