@@ -195,4 +195,15 @@ describe('previews', { timeout: 900_000 }, () => {
         await save();
         assert.deepEqual(await cluster.keys('old'), ['a', 'b']);
     });
+
+    test('shows the keys of all layers in the application’s order', async () => {
+        await replace('gateway', ['/**']);
+        await replace('gateway/eu', ['/shop/**', '500', '/admin/**', '404', 'password']);
+        await person.open('browse?ns=gateway/eu');
+        await person.click('Show the application’s order');
+        await person.sees('1/shop/**x2500x3/admin/**x4404x5password••••••Show6/**x');
+        await person.inspect('order');
+        await person.click('500');
+        await person.control('Edit 500').waitFor();
+    });
 });

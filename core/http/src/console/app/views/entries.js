@@ -9,13 +9,14 @@ import { value } from '../values.js';
 import { useWork } from '../work.js';
 import { KeyEditor } from './key.js';
 import { ListEditor, beginListEdit } from './list.js';
+import { OrderedKeys } from './ordered.js';
 
 /** @param {{at: Record<string, string>, hasChildren: boolean}} props */
 export function Entries({ at, hasChildren }) {
     const { ns } = at;
     const query = { namespaceName: ns, filter: at.filter, after: at.after };
     const page = useApi('Entries', 'entries/-', { query });
-    const usage = useApi('Usage', page.data ? 'usage/-' : '', {
+    const usage = useApi('Usage', page.data && !at.order ? 'usage/-' : '', {
         query,
         everyMillis: 30_000,
         dependsOn: page.data?.entries.map(({ key, layer }) => [key, layer]),
@@ -84,7 +85,7 @@ export function Entries({ at, hasChildren }) {
         row(
             h(
                 Form,
-                { onSubmit: ({ filter }) => go('browse', { ns, filter: filter || null }) },
+                { onSubmit: ({ filter }) => go('browse', { ns, filter: filter || null, order: at.order }) },
                 h('input', {
                     type: 'search',
                     name: 'filter',
@@ -98,6 +99,9 @@ export function Entries({ at, hasChildren }) {
             button('Edit as YAML', () => go('text', { ns, format: 'yaml' }), needsWrite),
             button('Edit as properties', () => go('text', { ns, format: 'properties' }), needsWrite),
             link('History', 'history', { ns }),
+            at.order
+                ? link('Sort by name', 'browse', { ns, filter: at.filter })
+                : link('Show the application’s order', 'browse', { ns, filter: at.filter, order: 'application' }),
         ),
         missing && page.data && note('info', `Read only: ${missing}.`),
         drafted.length > 0 &&
@@ -110,16 +114,18 @@ export function Entries({ at, hasChildren }) {
         loaded(page, ({ entries, lists, unreadableLayers, next }) => [
             unreadableLayers.length > 0 &&
                 note('warn', `Applications also get the values of ${unreadableLayers.join(', ')}, which you may not read.`),
-            table(
-                ['Key', 'Value', 'Layer', 'Changed', 'Read by', 'Actions'],
-                rowsOf(entries, lists).map(cells),
-                at.filter ? 'No key has this text. Try a shorter one.' : 'There are no keys here yet. Add the first one above.',
-            ),
+            at.order
+                ? h(OrderedKeys, { ns, filter: at.filter, unreadableLayers })
+                : table(
+                      ['Key', 'Value', 'Layer', 'Changed', 'Read by', 'Actions'],
+                      rowsOf(entries, lists).map(cells),
+                      at.filter ? 'No key has this text. Try a shorter one.' : 'There are no keys here yet. Add the first one above.',
+                  ),
             usage?.keys.some((each) => each.onlyWatching?.length) &&
                 row(
                     muted('“Only watched”: the application has bound no bean to the key. Its code may still read it from the Environment.'),
                 ),
-            pages('browse', at, 'after', next),
+            !at.order && pages('browse', at, 'after', next),
         ]),
         editor,
     );
