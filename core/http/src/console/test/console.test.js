@@ -64,6 +64,30 @@ describe('the console', { timeout: 900_000 }, () => {
         await alice.sees('hunter2', 'app:••••••@db');
     });
 
+    test('begins with the recent changes that the person may read, and undoes one', async () => {
+        const ns = 'prod/acme/incident';
+        const json = (price) => JSON.stringify({ tea: 3, coffee: price, cake: 5 }, null, 2);
+        await store(ns, { limit: 100, prices: json(4), password: 'hunter2' });
+        await cluster.api(`PATCH namespaces/${ns}`, { values: { prices: json(40), password: 'hunter3' } });
+        await cluster.api(`PUT keys/${ns}/banner?expiresAfter=1h`, 'Sale');
+        const { revision } = await cluster.api('PATCH namespaces?because=OPS-12', {
+            namespaces: { [ns]: { values: { limit: 1 } } },
+        });
+        await store('prod/globex/billing', { 'globex.limit': 2 });
+        const alice = await logIn('alice', 'browse');
+        await alice.sees(new RegExp(`Actionsuser:root.*?${ns}limit100→1Revision ${revision}: OPS-12Undo`));
+        await alice.inspect('recent');
+        assert.doesNotMatch(alice.received, /globex|hunter/);
+        await alice.click(`Undo revision ${revision}`);
+        await alice.sees('limit1100');
+        await alice.click('Undo');
+        await alice.sees('Saved as');
+        assert.equal((await stored(ns)).limit, '100');
+        await cluster.api(`DELETE keys/${ns}/banner`);
+        await alice.open('browse');
+        await alice.sees(/user:alice.*?limit1→100/);
+    });
+
     test('shows the verdict and who rejects a value, and rolls it back', async () => {
         const alice = await logIn('alice', `browse?ns=${ORDERS}`);
         await alice.edit('timeout', '2h');
@@ -317,7 +341,10 @@ describe('the console', { timeout: 900_000 }, () => {
             await patch(many(999, (i) => [`many/${part}-${i}`, { values: { k: 1 } }]));
         }
         const person = await visit(link);
-        await person.sees('large');
+        await person.sees('large', 'Show more of 999 changes');
+        await person.open('pending');
+        await person.sees('Nothing is pending');
+        person.received = ''; // the recent changes come as whole commits
         for (const [ns, text] of [
             ['large', 'value 100'],
             ['many', 'many/0-100'],

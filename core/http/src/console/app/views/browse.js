@@ -1,8 +1,9 @@
-// What an application sees, and the namespaces below it.
+// What an application sees, and the namespaces below it. Without a namespace, the first page.
 import { h } from '../preact.js';
 import { useApi } from '../api.js';
-import { Form, all, authorship, field, go, link, loaded, pages, row, submit, table } from '../ui.js';
+import { ErrorBoundary, Form, all, authorship, button, field, go, link, loaded, pages, row, submit, table } from '../ui.js';
 import { Entries } from './entries.js';
+import { Recent } from './recent.js';
 import { pathTitle } from './tree.js';
 
 /** @param {import('../ui.js').ViewProps} props */
@@ -21,7 +22,12 @@ export function Browse({ at }) {
         return all(pathTitle(at.ns), h(Entries, { at, hasChildren }), hasChildren && [h('h2', null, 'Below'), list]);
     }
     return all(
-        h('h1', null, 'Namespaces'),
+        !at.below && [
+            button('Namespaces ↓', () => document.getElementById('namespaces')?.scrollIntoView(), { class: 'small jump' }),
+            h('h1', null, 'Recent changes'),
+            h(ErrorBoundary, null, h(Recent, { at })),
+        ],
+        h(at.below ? 'h1' : 'h2', { id: 'namespaces' }, 'Namespaces'),
         list,
         h(
             Form,
