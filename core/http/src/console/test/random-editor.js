@@ -1,9 +1,10 @@
-// Edits one namespace at random, is interrupted at random, and compares each save with its preview and with all that was typed.
+// Edits, undoes and copies at random, is interrupted at random, and compares each write with its preview and with all that was typed.
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
+import { assertShown, readPreview } from './preview.js';
 
 export class RandomEditor {
-    /** What the person has added to the draft: `plain`, `json` and the array `hosts`. */
+    /** What the person has added to the draft: `plain`, `json`, and the arrays `hosts` and `routes`. */
     typed = {};
 
     count = 0;
@@ -13,12 +14,28 @@ export class RandomEditor {
     }
 
     async run(steps) {
-        this.stored = { plain: 'a\r\nb\nc\rd', json: '{"password":"hunter2","note":""}', hosts: ['a', 'b', 'c'], other: 'o' };
+        this.stored = {
+            plain: 'a\r\nb\nc\rd',
+            json: '{"password":"hunter2","note":""}',
+            hosts: ['a', 'b', 'c'],
+            other: 'o',
+            routes: ['shop', 'admin', 'all'],
+        };
         await this.cluster.api(`PATCH namespaces/${this.ns}`, { values: flat(this.stored) });
         for (let i = 0; i < steps; i++) {
-            await this.pick([this.editPlain, this.editJson, this.editList, this.editText, this.save]).call(this);
+            await this.pick([
+                this.editPlain,
+                this.editJson,
+                this.editList,
+                this.editText,
+                this.editRoutes,
+                this.save,
+                this.undo,
+                this.copy,
+            ]).call(this);
         }
-        await this.save();
+        await this.undo();
+        await this.copy();
     }
 
     pick(choices) {
@@ -75,6 +92,17 @@ export class RandomEditor {
         await this.add({ hosts: [word, ...hosts.slice(1)] });
     }
 
+    /** Moves, adds or replaces a route. One that is in the draft already is not only moved, which could leave nothing to save. */
+    async editRoutes() {
+        const { routes, word } = await this.begin('text');
+        const text = await this.page.locator('textarea').inputValue();
+        const [taken] = routes.splice(this.pick([...routes.keys()].slice(1)), 1);
+        routes.unshift(...this.pick([[word], [taken, word], ...(this.typed.routes ? [] : [[taken], [taken]])]));
+        const lines = routes.map((route) => `  ${route}: open\n`).join('');
+        await this.person.fill('Its own values', text.replace(/(?<=^routes:\n)( .*\n)+/m, lines));
+        await this.add({ routes });
+    }
+
     interrupt() {
         return this.pick([this.lookElsewhere, this.reload, this.tryToDiscard, this.loseLogin, this.letOthersWrite]).call(this);
     }
@@ -120,22 +148,83 @@ export class RandomEditor {
         if (this.isOutdated) {
             await this.person.click('Compare my draft with the new values');
         }
-        await this.person.sees('accept this');
-        const preview = await this.page.locator('.changes tbody tr').evaluateAll((rows) =>
-            rows.map((row) => {
-                const after = [...row.querySelectorAll('.new > code, .line:not(.old) > code')].map((code) => code.textContent);
-                return [row.cells[0].textContent, after.length > 0 ? after.join('') : undefined];
-            }),
-        );
-        await this.person.click('Save');
-        await this.person.sees('Saved as');
-        const [commit] = (await this.cluster.api(`GET history/${this.ns}?last=1`)).commits;
-        const changed = commit.changes.filter(({ before, after }) => before !== after);
-        assert.deepEqual(changed.map(({ key, after }) => [key, after?.replace('"hunter2"', '••••••')]).sort(), preview.sort());
+        const commit = await this.confirm('Save');
         assert.ok(commit.reason.endsWith(word));
-        assert.deepEqual((await this.cluster.api(`GET namespaces/${this.ns}`)).values, flat(Object.assign(this.stored, this.typed)));
+        await this.assertStored(Object.assign(this.stored, this.typed));
         Object.assign(this, { typed: {}, isOutdated: false });
+    }
+
+    /** Undoes a save of its own from the first page. */
+    async undo() {
+        await this.pick([this.editRoutes, this.editRoutes, this.editList]).call(this);
+        await this.save();
+        const { revision, stored, state } = this.last;
+        await this.person.open('browse');
+        await this.person.click(`Undo revision ${revision}`);
+        await this.confirm('Undo');
+        this.stored = stored;
+        assert.deepEqual(await this.state(), state);
+    }
+
+    /** Copies all that differs from a namespace with other routes in another order. */
+    async copy() {
+        await this.save();
+        const [first, ...others] = this.stored.routes;
+        const { word } = await this.begin('browse');
+        const routes = this.pick([
+            [...others, first],
+            [word, ...others.reverse()],
+            [...others, word, first],
+        ]);
+        const source = `source-${this.seed}`;
+        await this.cluster.api(`PUT namespaces/${source}`, { values: flat({ ...this.stored, routes }) });
+        await this.person.open(`compare?from=${source}&to=${this.ns}`);
+        await this.person.sees('Copy the chosen keys');
+        for (const box of await this.page.getByRole('checkbox').all()) {
+            await box.check();
+        }
+        await this.person.click('Copy the chosen keys into the draft');
+        await this.person.sees(/Review \d+ change/);
+        this.typed = { routes };
+        await this.save();
+        const [copied, wanted] = [await this.cluster.keys(this.ns), await this.cluster.keys(source)];
+        // somebody else may have added a host meanwhile
+        assert.deepEqual(
+            copied.filter((key) => wanted.includes(key)),
+            wanted,
+        );
+    }
+
+    /** Makes the write whose preview is open, and returns its commit. */
+    async confirm(action) {
+        const state = await this.state();
+        const preview = await readPreview(this.person);
+        await this.person.click(action);
+        await this.person.sees('Saved as');
+        assertShown(preview, state, await this.state());
+        const [commit] = (await this.cluster.api(`GET history/${this.ns}?last=1`)).commits;
+        assert.deepEqual(commit.moves?.map(({ keys, follows }) => ({ keys, follows })) ?? [], preview.moves);
+        this.last = { revision: commit.revision, stored: structuredClone(this.stored), state };
+        return commit;
+    }
+
+    async state() {
+        const { values, ordered } = await this.cluster.api(`GET namespaces/${this.ns}`);
+        return { values, ordered, keys: await this.cluster.keys(this.ns) };
+    }
+
+    async assertStored(expected) {
+        const { values, keys } = await this.state();
+        assert.deepEqual(values, flat(expected));
+        assert.deepEqual(
+            keys.flatMap((key) => key.match(/(?<=^routes\.).*/) ?? []),
+            expected.routes,
+        );
     }
 }
 
-const flat = ({ hosts, ...keys }) => ({ ...keys, ...Object.fromEntries(hosts.map((host, i) => [`hosts[${i}]`, host])) });
+const flat = ({ hosts, routes, ...keys }) => ({
+    ...keys,
+    ...Object.fromEntries(hosts.map((host, i) => [`hosts[${i}]`, host])),
+    ...Object.fromEntries(routes.map((route) => [`routes.${route}`, 'open'])),
+});
