@@ -206,4 +206,30 @@ describe('previews', { timeout: 900_000 }, () => {
         await person.click('500');
         await person.control('Edit 500').waitFor();
     });
+
+    test('rolls out a copied key with its place', async () => {
+        await replace('rolled-from', ['/admin/**', '/**']);
+        await replace('rolled-to', ['/**']);
+        await person.open('compare?from=rolled-from&to=rolled-to');
+        await person.page.getByRole('checkbox').check();
+        await person.click('Copy the chosen keys into the draft', 'Review 2 changes');
+        await person.page.getByLabel('As a rollout').check();
+        await person.page.getByLabel('To a share of requests').check();
+        await person.fill('Steps', '50%');
+        await person.save();
+        await person.click('Promote', 'Confirm');
+        await person.sees(/^Rollout \S+promoted/);
+        assert.deepEqual(await cluster.keys('rolled-to'), ['/admin/**', '/**']);
+    });
+
+    test('undoes a move from the first page', async () => {
+        await replace('first', ['/admin/**', '/shop/**', '/**']);
+        const { revision } = await replace('first', ['/**', '/admin/**', '/shop/**']);
+        await person.open('browse');
+        await person.sees(`firstorder/**firstRevision ${revision}`);
+        await person.inspect('recent-move');
+        await person.click(`Undo revision ${revision}`, 'Undo');
+        await person.sees('Saved as');
+        assert.deepEqual(await cluster.keys('first'), ['/admin/**', '/shop/**', '/**']);
+    });
 });
