@@ -49,7 +49,9 @@ describe('the console', { timeout: 900_000 }, () => {
     test('finds a value with its layer, author, rule and readers, and follows changes', async () => {
         const alice = await logIn('alice', 'browse');
         await alice.inspect('namespaces');
-        await alice.click('prod', 'prod/acme', ORDERS);
+        await alice.page.locator('[data-title=Namespace]').getByRole('link', { name: 'prod', exact: true }).click();
+        await alice.sees('Below');
+        await alice.click('prod/acme', ORDERS);
         await alice.sees(/pool.size10hereover produser:root.*?orders/, /retries3produser:root.*?orders/, 'type=duration');
         await alice.inspect('browse');
         await store('global', { 'log.level': 'debug' });
@@ -215,7 +217,7 @@ describe('the console', { timeout: 900_000 }, () => {
         await root.page.getByRole('checkbox', { name: 'secret' }).check();
         assert.doesNotMatch(await root.text(), /same|hunter2/);
         await root.inspect('compare');
-        await root.click('Copy the chosen keys into the draft', 'Review 1 change');
+        await root.click('Copy the chosen keys into the draft', 'Review 2 changes');
         await root.save();
         await root.sees('Saved as');
         assert.deepEqual(await stored('staging/a'), { same: '1', size: '1', secret: 'hunter2' });
