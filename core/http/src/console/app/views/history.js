@@ -25,7 +25,7 @@ export function History({ at }) {
             h(Changes, { difference: commit, reveal: page.reveal }),
             row(
                 link('Roll back to before this', 'rollback', { ns, key, to: revision - 1 }),
-                !isEmpty(commit) && link('Undo this commit', 'undo', { ns, revision }),
+                !isEmpty({ ...commit, expiries: [] }) && link('Undo this commit', 'undo', { ns, revision }),
                 link('Compare with now', 'difference', { ns, from: revision }),
                 link('Who has it', 'arrival', { ns, revision }),
             ),

@@ -65,6 +65,10 @@ public record DryRun(
         if (dryRun.isAccepted()) {
             OutcomeWarnings.attach(outcome.orElseThrow(), Warnings.of(dryRunEvaluation.result(), command));
         }
+        if (outcome.orElse(null) instanceof Outcome.Committed committed) {
+            OutcomeWarnings.attach(
+                    committed, Warnings.ofEdits(dryRunEvaluation.before(), dryRunEvaluation.result(), command));
+        }
         return ABORTED.attach(dryRun, dryRunEvaluation.abortedRollouts());
     }
 

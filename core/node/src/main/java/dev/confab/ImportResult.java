@@ -44,14 +44,14 @@ public record ImportResult(Outcome outcome, Optional<Difference> difference, Tok
 
     /** Those of the first of the commits. The state may have later ones already. */
     private static Effects effects(State state, String namespace, List<RecentCommit> commits) {
-        NamespaceParts before = NamespaceParts.of(state, namespace);
-        NamespaceParts after = before;
-        for (int i = commits.size() - 1; i >= 0; i--) {
-            RecentCommit recent = commits.get(i);
-            after = before;
-            before = recent.revision() > state.revision() ? after : after.before(namespace, recent::replacedIn);
+        State after = state;
+        for (int i = commits.size() - 1; i > 0; i--) {
+            after = commits.get(i).revision() > state.revision()
+                    ? after
+                    : commits.get(i).undoneIn(after);
         }
-        return before.effectsTo(after);
+        return NamespaceParts.of(commits.get(0).undoneIn(after), namespace)
+                .effectsTo(NamespaceParts.of(after, namespace));
     }
 
     /** @param values as they were given; the commit may have them encrypted */

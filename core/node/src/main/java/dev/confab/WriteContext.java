@@ -7,12 +7,10 @@ import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
-import dev.confab.internal.state.OutcomeWarnings;
 import dev.confab.internal.write.BearerToken;
 import dev.confab.internal.write.Encryption;
 import dev.confab.internal.write.Rehearsal;
 import dev.confab.internal.write.Requester;
-import dev.confab.internal.write.Warnings;
 import dev.confab.model.Outcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,17 +111,12 @@ record WriteContext(
         Permissions permissions = node.permissions();
         boolean knowsCaller =
                 checksOwnGrants && credential == null && permissions.voters().isSet();
-        DryRun dryRun = DryRun.of(
+        return DryRun.of(
                 command,
                 knowsCaller
                         ? new Rehearsal(evaluation.sentBy(permissions.self(), command), rehearsal.failure())
                         : rehearsal,
                 encryption,
                 permissions.now());
-        dryRun.outcome()
-                .filter(Outcome.Committed.class::isInstance)
-                .ifPresent(outcome -> OutcomeWarnings.attach(
-                        outcome, Warnings.ofEdits(evaluation.before(), evaluation.result(), command)));
-        return dryRun;
     }
 }

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -143,7 +144,7 @@ final class FileOrderTest {
         Path file = Files.writeString(home.resolve("shop.yml"), "rules: {a: v, b: v}");
 
         assertThat(shop().previewImport(file, ImportMode.MERGE).moves())
-                .containsExactly(new KeyMove(List.of("rules.a"), null));
+                .containsExactly(new KeyMove(List.of("rules.a"), Optional.empty()));
     }
 
     @Test

@@ -40,17 +40,17 @@ final class BillOfMaterialsIT {
     @Test
     void shouldListTheLibrariesOfTheConsoleInTheirVersions() throws IOException {
         String manifest = Files.readString(Path.of("http/src/console/package.json"));
-        List<String> libraries = Pattern.compile("\"(preact|oidc-client-ts)\": \"(.+)\"")
+        List<String> libraries = Pattern.compile("\"(preact|oidc-client-ts|diff)\": \"(.+)\"")
                 .matcher(manifest)
                 .results()
                 .map(library -> "pkg:npm/" + library.group(1) + "@" + library.group(2))
                 .toList();
 
-        assertThat(libraries).hasSize(2);
+        assertThat(libraries).hasSize(3);
         assertThat(bill()).contains(libraries);
         assertThat(entries())
                 .filteredOn(name -> name.matches("META-INF/confab-console/lib/.+"))
-                .allMatch(name -> name.matches(".*/(preact|hooks|oidc-client-ts)\\.\\w+\\.js"));
+                .allMatch(name -> name.matches(".*/(preact|hooks|oidc-client-ts|diff)\\.\\w+\\.js"));
     }
 
     @Test

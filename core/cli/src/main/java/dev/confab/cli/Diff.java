@@ -1,10 +1,10 @@
 package dev.confab.cli;
 
 import dev.confab.history.Comparison;
+import dev.confab.history.ExpiryChange;
+import dev.confab.history.KeyMove;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
-import dev.confab.internal.api.message.HistoryMessages.ExpiryView;
-import dev.confab.internal.api.message.HistoryMessages.MoveView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.Members;
 import dev.confab.internal.text.Escapes;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param isSealed whether no text may show its values
  */
 public record Diff(
-        String namespace, Comparison comparison, boolean isSealed, List<MoveView> moves, List<ExpiryView> expiries) {
+        String namespace, Comparison comparison, boolean isSealed, List<KeyMove> moves, List<ExpiryChange> expiries) {
     /** Returns the differences of an answer. */
     public static List<Diff> all(List<DifferenceView> views) {
         return views.stream().map(Diff::of).toList();
@@ -133,10 +133,8 @@ public record Diff(
                                 .collect(Collectors.joining());
     }
 
-    public static Stream<String> sentences(List<MoveView> moves, List<ExpiryView> expiries) {
-        return Stream.concat(
-                        moves.stream().map(MoveView::toMove), expiries.stream().map(ExpiryView::toChange))
-                .map(Object::toString);
+    public static Stream<String> sentences(List<KeyMove> moves, List<ExpiryChange> expiries) {
+        return Stream.concat(moves.stream(), expiries.stream()).map(Object::toString);
     }
 
     private String values() {

@@ -11,12 +11,12 @@ import dev.confab.Transaction;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.format.ConfigFormat;
 import dev.confab.history.Comparison;
+import dev.confab.history.ExpiryChange;
 import dev.confab.history.HistoryRange;
+import dev.confab.history.KeyMove;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.CommitPage;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
-import dev.confab.internal.api.message.HistoryMessages.ExpiryView;
-import dev.confab.internal.api.message.HistoryMessages.MoveView;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.json.JsonObject;
@@ -89,7 +89,7 @@ final class PreviewRuleTest {
         }
     }
 
-    private record Shown(List<ChangeView> changes, List<MoveView> moves, List<ExpiryView> expiries) {
+    private record Shown(List<ChangeView> changes, List<KeyMove> moves, List<ExpiryChange> expiries) {
         static final Shown NOTHING = new Shown(List.of(), List.of(), List.of());
 
         static Shown of(DifferenceView view) {
@@ -104,7 +104,7 @@ final class PreviewRuleTest {
                         .or(() -> Optional.ofNullable(shown.added().get(key)));
                 changes.add(new ChangeView(key, Optional.empty(), after));
             }
-            return new Shown(changes, MoveView.all(shown.moves()), ExpiryView.all(shown.expiries()));
+            return new Shown(changes, shown.moves(), shown.expiries());
         }
 
         /** A new key without a place is sorted in. If no key stays, the order is not shown, and is taken from the result. */
@@ -208,10 +208,8 @@ final class PreviewRuleTest {
         DryRun dryRun = map.dryRunImport(values, mode);
         Difference done = map.importValues(values, mode).join().difference().orElseThrow();
         Optional<Shown> shown = shown(dryRun);
-        assertThat(MoveView.all(done.moves()))
-                .as(this::story)
-                .isEqualTo(shown.orElseThrow().moves());
-        assertThat(ExpiryView.all(done.expiries()))
+        assertThat(done.moves()).as(this::story).isEqualTo(shown.orElseThrow().moves());
+        assertThat(done.expiries())
                 .as(this::story)
                 .isEqualTo(shown.orElseThrow().expiries());
         return shown;

@@ -7,6 +7,7 @@ import dev.confab.history.AuditPage;
 import dev.confab.history.Comparison;
 import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
+import dev.confab.history.KeyMove;
 import dev.confab.history.PastCommit;
 import dev.confab.history.PastView;
 import dev.confab.internal.api.message.HistoryMessages.AuditView;
@@ -14,9 +15,7 @@ import dev.confab.internal.api.message.HistoryMessages.AuditedCommit;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.CommitPage;
 import dev.confab.internal.api.message.HistoryMessages.CommitView;
-import dev.confab.internal.api.message.HistoryMessages.ExpiryView;
 import dev.confab.internal.api.message.HistoryMessages.Hole;
-import dev.confab.internal.api.message.HistoryMessages.MoveView;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
@@ -77,8 +76,8 @@ final class HistoryOperations {
                         .map(step -> new ChangeView(
                                 step.key(), step.oldValue(), step.newValue(), Optional.of(step.version())))
                         .toList(),
-                MoveView.all(commit.moves()),
-                ExpiryView.all(commit.expiries()));
+                commit.moves(),
+                commit.expiries());
     }
 
     /** The commits of all namespaces, each with the changes that the caller may read. Those without any are left out. */
@@ -115,14 +114,13 @@ final class HistoryOperations {
     }
 
     /** By namespace, those of a commit that stored an order. Other commits move no key that was there. */
-    private static Map<String, List<MoveView>> moves(Call call, long revision, List<AuditChange> changes) {
-        Map<String, List<MoveView>> moves = new TreeMap<>();
+    private static Map<String, List<KeyMove>> moves(Call call, long revision, List<AuditChange> changes) {
+        Map<String, List<KeyMove>> moves = new TreeMap<>();
         changes.stream()
                 .map(AuditChange::namespace)
                 .distinct()
                 .filter(name -> !name.isEmpty() && call.mayRead(name))
-                .forEach(name ->
-                        moves.put(name, MoveView.all(call.node().history().reorderings(name, revision))));
+                .forEach(name -> moves.put(name, call.node().history().reorderings(name, revision)));
         moves.values().removeIf(List::isEmpty);
         moves.values()
                 .forEach(all ->

@@ -3,8 +3,6 @@ package dev.confab.internal.api;
 import dev.confab.history.Comparison;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
-import dev.confab.internal.api.message.HistoryMessages.ExpiryView;
-import dev.confab.internal.api.message.HistoryMessages.MoveView;
 import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
 import dev.confab.internal.history.NamespaceParts;
 import dev.confab.internal.state.State;
@@ -43,8 +41,8 @@ final class Views {
                 comparison.to(),
                 isSealed || comparison.isSealed(),
                 changes,
-                MoveView.all(comparison.moves()),
-                ExpiryView.all(comparison.expiries()));
+                comparison.moves(),
+                comparison.expiries());
     }
 
     /** Of two namespaces as they are stored now. */

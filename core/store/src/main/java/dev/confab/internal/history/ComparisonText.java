@@ -6,6 +6,7 @@ import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A comparison as text. Immutable. */
@@ -41,7 +42,8 @@ public record ComparisonText(Comparison comparison, Predicate<String> isSecret) 
                         .append('\n');
             }
         }
-        effects.sentences().forEach(line -> text.append('~').append(line).append('\n'));
+        Stream.concat(effects.moves().stream(), effects.expiries().stream())
+                .forEach(line -> text.append('~').append(line).append('\n'));
         return text.toString();
     }
 

@@ -5,7 +5,6 @@ import dev.confab.history.KeyMove;
 import dev.confab.internal.concurrent.Attachments;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** What differs in a namespace besides its values. It is attached to comparisons and past commits, which are released records. Immutable. */
 public record Effects(List<KeyMove> moves, List<ExpiryChange> expiries) {
@@ -41,16 +40,7 @@ public record Effects(List<KeyMove> moves, List<ExpiryChange> expiries) {
                 moves,
                 expiries.stream()
                         .map(change -> new ExpiryChange(
-                                change.key(),
-                                change.before().orElse(null),
-                                change.after().map(due -> due.plus(delay)).orElse(null)))
+                                change.key(), change.before(), change.after().map(due -> due.plus(delay))))
                         .toList());
-    }
-
-    /** A sentence for each. */
-    public List<String> sentences() {
-        return Stream.concat(moves.stream(), expiries.stream())
-                .map(Object::toString)
-                .toList();
     }
 }

@@ -8,10 +8,9 @@ import dev.confab.internal.state.OrderRecords;
 import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
-import dev.confab.model.VersionedValue;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -35,24 +34,6 @@ public record NamespaceParts(
                         state.namespace(namespace),
                         OrderRecords.of(state, namespace),
                         state.namespace(SystemNamespaces.expiry(namespace)));
-    }
-
-    /** What one commit replaced in a namespace, by key; null for a key that it added. */
-    public interface Replaced<E extends Exception> {
-        Map<String, @Nullable VersionedValue> in(String namespace) throws E;
-    }
-
-    /** Returns these parts of that namespace as they were before the commit that led to them. */
-    public <E extends Exception> NamespaceParts before(String namespace, Replaced<E> commit) throws E {
-        return new NamespaceParts(
-                undone(values, commit.in(namespace)),
-                order == null ? null : undone(order, commit.in(SystemNamespaces.order(namespace))),
-                expiries == null ? null : undone(expiries, commit.in(SystemNamespaces.expiry(namespace))));
-    }
-
-    /** An unchanged part stays the same object, which has its order decoded. */
-    private static Namespace undone(Namespace part, Map<String, @Nullable VersionedValue> replaced) {
-        return replaced.isEmpty() ? part : part.with(replaced);
     }
 
     /** Empty if the order is unknown. */
@@ -84,7 +65,9 @@ public record NamespaceParts(
                 end++;
             }
             if (end > start) {
-                moves.add(new KeyMove(sequence.subList(start, end), start == 0 ? null : sequence.get(start - 1)));
+                moves.add(new KeyMove(
+                        sequence.subList(start, end),
+                        start == 0 ? Optional.empty() : Optional.of(sequence.get(start - 1))));
             }
         }
         return moves;
@@ -101,7 +84,9 @@ public record NamespaceParts(
             keys.addAll(after.expiries.keys());
             for (String key : keys) {
                 changes.add(new ExpiryChange(
-                        key, ScheduleIndex.due(expiries.value(key)), ScheduleIndex.due(after.expiries.value(key))));
+                        key,
+                        Optional.ofNullable(expiries.value(key)).map(ScheduleIndex::due),
+                        Optional.ofNullable(after.expiries.value(key)).map(ScheduleIndex::due)));
             }
         }
         changes.removeIf(change -> change.before().equals(change.after()));

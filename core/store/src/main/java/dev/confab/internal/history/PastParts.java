@@ -47,11 +47,20 @@ record PastParts(HistoryStateAccess history, RecordReader reading) {
             } catch (HistoryGoneException e) {
                 continue;
             }
-            NamespaceParts before = after.before(namespace, name -> reading.replaced(name, List.of(revision)));
+            NamespaceParts before = new NamespaceParts(
+                    undone(after.values(), namespace, revision),
+                    after.order() == null ? null : undone(after.order(), SystemNamespaces.order(namespace), revision),
+                    null);
             moves.put(revision, before.movesTo(after));
             after = before;
         }
         return moves;
+    }
+
+    /** An unchanged part stays the same object, which has its order decoded. */
+    private Namespace undone(Namespace after, String name, long revision) throws IOException {
+        var replaced = reading.replaced(name, List.of(revision));
+        return replaced.isEmpty() ? after : after.with(replaced);
     }
 
     private NamespaceParts present(String namespace) {

@@ -98,8 +98,8 @@ final class RecordReader implements AutoCloseable {
         return steps(read(revision), SystemNamespaces.expiry(namespace), key).stream()
                 .map(step -> new ExpiryChange(
                         step.key(),
-                        ScheduleIndex.due(step.oldValue().orElse(null)),
-                        ScheduleIndex.due(step.newValue().orElse(null))))
+                        step.oldValue().map(ScheduleIndex::due),
+                        step.newValue().map(ScheduleIndex::due)))
                 .toList();
     }
 

@@ -126,9 +126,9 @@ public final class ScheduleIndex {
         });
     }
 
-    /** When that stored text is due; null for null. */
-    public static @Nullable Instant due(@Nullable String text) {
-        return text == null ? null : Instant.ofEpochMilli(dueOf(new VersionedValue(text, 1, 1)));
+    /** When that stored text is due. */
+    public static Instant due(String text) {
+        return Instant.ofEpochMilli(dueOf(new VersionedValue(text, 1, 1)));
     }
 
     /** What cannot be read is due at once, so that it is dropped. */

@@ -25,34 +25,8 @@ public interface HistoryMessages {
             String to,
             @Json.Flag boolean sealed,
             List<ChangeView> changes,
-            List<MoveView> moves,
-            List<ExpiryView> expiries) {}
-
-    record MoveView(List<String> keys, Optional<String> follows) {
-
-        public static List<MoveView> all(List<KeyMove> moves) {
-            return moves.stream()
-                    .map(move -> new MoveView(move.keys(), move.follows()))
-                    .toList();
-        }
-
-        public KeyMove toMove() {
-            return new KeyMove(keys, follows.orElse(null));
-        }
-    }
-
-    record ExpiryView(String key, Optional<Instant> before, Optional<Instant> after) {
-
-        public static List<ExpiryView> all(List<ExpiryChange> expiries) {
-            return expiries.stream()
-                    .map(change -> new ExpiryView(change.key(), change.before(), change.after()))
-                    .toList();
-        }
-
-        public ExpiryChange toChange() {
-            return new ExpiryChange(key, before.orElse(null), after.orElse(null));
-        }
-    }
+            List<KeyMove> moves,
+            List<ExpiryChange> expiries) {}
 
     record CommitPage(@Json.Flag boolean sealed, List<CommitView> commits, List<Hole> holes, Optional<Long> next) {}
 
@@ -67,8 +41,8 @@ public interface HistoryMessages {
             String reason,
             Optional<Long> rolledBackBy,
             List<ChangeView> changes,
-            List<MoveView> moves,
-            List<ExpiryView> expiries) {}
+            List<KeyMove> moves,
+            List<ExpiryChange> expiries) {}
 
     /** With {@code more} if older commits were not looked at. */
     record SharedCommits(
@@ -86,7 +60,7 @@ public interface HistoryMessages {
             String node,
             String reason,
             List<AuditChange> changes,
-            Map<String, List<MoveView>> moves) {}
+            Map<String, List<KeyMove>> moves) {}
 
     record EventPage(String position, @Json.Flag boolean sealed, List<EventView> events) {}
 
