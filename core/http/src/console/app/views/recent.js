@@ -72,6 +72,6 @@ const historyLink = (ns) => (/^$|\*$/.test(ns) ? ns : link(ns, 'history', { ns }
 
 /** @param {Commit} commit */
 function undo({ revision, changes, moves = {} }) {
-    const ns = changes.find(({ what }) => what === 'value' || what === 'expiry')?.namespace ?? Object.keys(moves)[0];
+    const ns = changes.find(({ what }) => what === 'value')?.namespace ?? Object.keys(moves)[0];
     return ns && h('a', { href: address('undo', { ns, revision }), 'aria-label': `Undo revision ${revision}` }, 'Undo');
 }
