@@ -12,7 +12,7 @@ import dev.confab.internal.frontend.StartCheck;
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.history.BackupFile;
 import dev.confab.internal.history.HistoryDecryptor;
-import dev.confab.internal.history.NamespaceParts;
+import dev.confab.internal.history.NamespaceContent;
 import dev.confab.internal.history.SealedAudit;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.node.MetricsAccess;
@@ -642,8 +642,8 @@ public final class Confab implements AutoCloseable {
         State state = node.reads().stableState();
         return node.decryptor()
                 .compare(
-                        new HistoryDecryptor.Side(from, from, NamespaceParts.of(state, from)),
-                        new HistoryDecryptor.Side(to, to, NamespaceParts.of(state, to)));
+                        new HistoryDecryptor.Side(from, from, NamespaceContent.of(state, from)),
+                        new HistoryDecryptor.Side(to, to, NamespaceContent.of(state, to)));
     }
 
     /**

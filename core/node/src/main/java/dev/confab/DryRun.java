@@ -3,7 +3,7 @@ package dev.confab;
 import dev.confab.history.Comparison;
 import dev.confab.internal.concurrent.Attachments;
 import dev.confab.internal.history.Effects;
-import dev.confab.internal.history.NamespaceParts;
+import dev.confab.internal.history.NamespaceContent;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
@@ -120,8 +120,8 @@ public record DryRun(
         olds.forEach((namespace, old) -> {
             Comparison values = new WriteDifferences(before, namespace, encryption)
                     .ofSent(namespace + " (dry run)", old, news.getOrDefault(namespace, Map.of()));
-            Effects effects = NamespaceParts.of(before, namespace)
-                    .effectsTo(NamespaceParts.of(after, namespace))
+            Effects effects = NamespaceContent.of(before, namespace)
+                    .effectsTo(NamespaceContent.of(after, namespace))
                     .delayedBy(Duration.between(before.time(), time)); // a dry run has the time of the last commit
             if (news.containsKey(namespace) || !effects.isEmpty()) {
                 differences.put(namespace, effects.attachTo(values));

@@ -1,7 +1,7 @@
 package dev.confab;
 
 import dev.confab.internal.history.Effects;
-import dev.confab.internal.history.NamespaceParts;
+import dev.confab.internal.history.NamespaceContent;
 import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Change;
@@ -50,8 +50,8 @@ public record ImportResult(Outcome outcome, Optional<Difference> difference, Tok
                     ? after
                     : commits.get(i).undoneIn(after);
         }
-        return NamespaceParts.of(commits.get(0).undoneIn(after), namespace)
-                .effectsTo(NamespaceParts.of(after, namespace));
+        return NamespaceContent.of(commits.get(0).undoneIn(after), namespace)
+                .effectsTo(NamespaceContent.of(after, namespace));
     }
 
     /** @param values as they were given; the commit may have them encrypted */

@@ -121,7 +121,7 @@ final class Renumbering {
                     .filter(key -> values.containsKey(key) || !ListKeys.isIn(list.name(), key))
                     .distinct()
                     .toList();
-            OrderWrites.placing(state, name, renamed, renamed, values.keySet()).ifPresent(order -> {
+            OrderWrites.placing(state, name, renamed).ifPresent(order -> {
                 assignments.add(order);
                 conditions.add(new Condition.Unchanged(order.namespace(), state.revision()));
             });

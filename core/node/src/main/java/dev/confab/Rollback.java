@@ -49,7 +49,7 @@ public final class Rollback {
     /** By namespace the keys; none for all of it. */
     private final Map<String, Set<String>> parts = new LinkedHashMap<>();
 
-    /** By namespace, more keys that get their places back. */
+    /** By namespace, the present keys that get their places back. */
     private final Map<String, Set<String>> places = new LinkedHashMap<>();
 
     /** By namespace, the revision to which it is brought back. */
@@ -95,7 +95,7 @@ public final class Rollback {
         return keys(namespace, ListKeys.whole(name));
     }
 
-    /** Gives those keys the places in the order that they had, and leaves their values. It can be combined with {@link #keys}. */
+    /** Gives those keys the places that they had, and leaves their values. Beside it, {@link #keys} places only keys that come back. */
     public Rollback places(String namespace, String... keys) {
         ConfigView.requireNamespace(namespace);
         places.computeIfAbsent(namespace, any -> new TreeSet<>()).addAll(List.of(keys));
@@ -184,7 +184,8 @@ public final class Rollback {
      * Commits it. Throws as {@link #preview} does, before anything is sent.
      *
      * @return a future of {@code Committed}; of {@code Unchanged} where all was so already; of {@code Conflict} where something changed
-     *     since {@link #ifRevision}. It fails as those of {@link ConfigMap} do; nothing is written where what was is not allowed any
+     *     since {@link #ifRevision}, or if keys must move and the order changes meanwhile.
+     *     It fails as those of {@link ConfigMap} do; nothing is written where what was is not allowed any
      *     more, by limits or by rules
      */
     public CompletableFuture<Outcome> commit() {
@@ -280,7 +281,6 @@ public final class Rollback {
     private RollbackPart part(PastView then) {
         Set<String> keys = parts.getOrDefault(then.name(), Set.of());
         boolean isOnlyPlaced = !parts.containsKey(then.name()) && places.containsKey(then.name());
-        return new RollbackPart(
-                then, keys.isEmpty() && !isOnlyPlaced ? null : keys, places.getOrDefault(then.name(), Set.of()));
+        return new RollbackPart(then, keys.isEmpty() && !isOnlyPlaced ? null : keys, places.get(then.name()));
     }
 }

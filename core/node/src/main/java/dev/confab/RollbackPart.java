@@ -1,10 +1,12 @@
 package dev.confab;
 
 import dev.confab.history.PastView;
-import dev.confab.internal.history.NamespaceParts;
+import dev.confab.internal.history.NamespaceContent;
 import dev.confab.internal.history.PastViewAccess;
 import dev.confab.internal.history.RollbackNote;
 import dev.confab.internal.state.Assignment;
+import dev.confab.internal.state.KeyMoves;
+import dev.confab.internal.state.KeyOrder;
 import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.OrderWrites;
@@ -13,6 +15,7 @@ import dev.confab.internal.text.NameList;
 import dev.confab.model.ImportMode;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -25,10 +28,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a {@link Rollback} does to one namespace. Immutable.
  *
- * @param keys those that get their values and places back; null for the whole namespace
- * @param places more keys that get their places back
+ * @param keys those that get their values back; null for the whole namespace
+ * @param places the present keys that get their places back; null for those that get their values back
  */
-record RollbackPart(PastView then, @Nullable Set<String> keys, Set<String> places) {
+record RollbackPart(
+        PastView then, @Nullable Set<String> keys, @Nullable Set<String> places) {
 
     boolean isWhole() {
         return keys == null;
@@ -49,23 +53,36 @@ record RollbackPart(PastView then, @Nullable Set<String> keys, Set<String> place
         return new Assignment(then.name(), isWhole() ? ImportMode.REPLACE : ImportMode.MERGE, values);
     }
 
+    /** In a note, 0 keys mean the whole namespace. */
     RollbackNote note() {
         return new RollbackNote(then.revision(), keys == null ? 0 : Math.max(1, keys.size()));
     }
 
-    /** For some keys: the order that gives them their places, unless they get these anyway. */
+    /** Returns the order that restores the places of the selected keys; empty if they get these places anyway. */
     Optional<Assignment> order(State present) {
         Set<String> restored = new HashSet<>(only(then.toMap()).keySet());
         Set<String> result = new HashSet<>(present.namespace(then.name()).keys());
         result.removeIf(selector());
         result.addAll(restored);
-        restored.addAll(places);
-        return OrderWrites.placing(present, then.name(), result, past().keysInOrder(), restored);
+        if (places != null) {
+            restored.removeAll(present.namespace(then.name()).keys());
+            restored.addAll(places);
+        }
+        KeyOrder order = KeyOrder.of(present, then.name());
+        List<String> placed = KeyMoves.placed(order.arrange(result), past().keysInOrder(), restored);
+        // Even an order that equals the sorted one changes how layers are merged, so the first one is undone whole.
+        Namespace records = past().order();
+        return records != null
+                        && records.size() == 0
+                        && !order.isEmpty()
+                        && placed.equals(KeyOrder.NONE.arrange(result))
+                ? Optional.of(OrderWrites.restoring(then.name(), Map.of()))
+                : OrderWrites.placing(present, then.name(), placed);
     }
 
     /** No command can bring an expiry back. */
     Optional<String> warning(State present) {
-        NamespaceParts past = past();
+        NamespaceContent past = past();
         Namespace now = present.namespace(then.name());
         List<String> temporary = Stream.ofNullable(past.expiries())
                 .flatMap(expiries -> expiries.keys().stream())
@@ -79,8 +96,8 @@ record RollbackPart(PastView then, @Nullable Set<String> keys, Set<String> place
                                 + "; to get the values beneath them, roll back to before they were put");
     }
 
-    private NamespaceParts past() {
-        return PastViewAccess.VIEW.get().parts(then);
+    private NamespaceContent past() {
+        return PastViewAccess.VIEW.get().content(then);
     }
 
     private Predicate<String> selector() {

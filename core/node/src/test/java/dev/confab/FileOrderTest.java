@@ -148,6 +148,20 @@ final class FileOrderTest {
     }
 
     @Test
+    void shouldWarnThatAFirstOrderChangesAMapOfSeveralLayersAndUndoIt() {
+        confab.map("global").put("rules.admin", "v").join();
+        Setting<Access> access = confab.layered("shop").bind("", Access.class);
+        long sorted = write("all").revision();
+
+        assertThat(write("z all").warnings()).singleElement().asString().contains("shop", "rules", "highest layer");
+        assertThat(write("all z b").warnings()).isEmpty();
+        confab.rollback().keys("shop", "rules.z", "rules.b").to(sorted).commit().join();
+
+        confab.awaitListeners(PATIENCE);
+        assertThat(access.get().rules().keySet()).containsExactly("admin", "all");
+    }
+
+    @Test
     void shouldMakeNoNoise() {
         assertThat(shop().dryRunImport(file("b a"), ImportMode.REPLACE).differences())
                 .containsOnlyKeys("shop");

@@ -76,15 +76,9 @@ public record Diff(
 
     /** The members {@code moves} and {@code expiries}, for a command about one namespace. */
     public static Members effects(Collection<Diff> differences) {
-        return Json.object(
-                "moves",
-                        differences.stream()
-                                .flatMap(diff -> diff.moves.stream())
-                                .toList(),
-                "expiries",
-                        differences.stream()
-                                .flatMap(diff -> diff.expiries.stream())
-                                .toList());
+        var moves = differences.stream().flatMap(diff -> diff.moves.stream());
+        var expiries = differences.stream().flatMap(diff -> diff.expiries.stream());
+        return Json.object("moves", moves.toList(), "expiries", expiries.toList());
     }
 
     /** Whether a key that is there already changes its place. */

@@ -84,7 +84,8 @@ public record Comparison(
 
     /**
      * The new places of keys: of those that move, and in a namespace with an order, of those that are added beside others. They are not
-     * among {@link #keys}. No part of this record's equality; a copy and a comparison of two maps have none.
+     * among {@link #keys}. They are no part of this record's equality. A copy of the record has none, and neither has a
+     * comparison of two {@link Map}s.
      */
     public List<KeyMove> moves() {
         return Effects.of(this).moves();

@@ -1,7 +1,7 @@
 package dev.confab.history;
 
 import dev.confab.internal.history.HistoryDecryptor;
-import dev.confab.internal.history.NamespaceParts;
+import dev.confab.internal.history.NamespaceContent;
 import dev.confab.internal.history.PastViewAccess;
 import dev.confab.internal.state.Namespace;
 import dev.confab.model.VersionedValue;
@@ -18,33 +18,33 @@ public final class PastView {
     static {
         PastViewAccess.VIEW.register(new PastViewAccess() {
             @Override
-            public PastView create(String name, long revision, NamespaceParts parts) {
-                return new PastView(name, revision, parts, HistoryDecryptor.NONE);
+            public PastView create(String name, long revision, NamespaceContent content) {
+                return new PastView(name, revision, content, HistoryDecryptor.NONE);
             }
 
             @Override
-            public NamespaceParts parts(PastView view) {
-                return view.parts;
+            public NamespaceContent content(PastView view) {
+                return view.content;
             }
 
             @Override
             public PastView openedBy(PastView stored, HistoryDecryptor decryptor) {
-                return new PastView(stored.name, stored.revision, stored.parts, decryptor);
+                return new PastView(stored.name, stored.revision, stored.content, decryptor);
             }
         });
     }
 
     private final String name;
     private final long revision;
-    private final NamespaceParts parts;
+    private final NamespaceContent content;
     private final Namespace namespace;
     private final HistoryDecryptor decryptor;
 
-    private PastView(String name, long revision, NamespaceParts parts, HistoryDecryptor decryptor) {
+    private PastView(String name, long revision, NamespaceContent content, HistoryDecryptor decryptor) {
         this.name = name;
         this.revision = revision;
-        this.parts = parts;
-        this.namespace = parts.values();
+        this.content = content;
+        this.namespace = content.values();
         this.decryptor = decryptor;
     }
 
@@ -97,7 +97,7 @@ public final class PastView {
     }
 
     private HistoryDecryptor.Side side() {
-        return new HistoryDecryptor.Side(toString(), name, parts);
+        return new HistoryDecryptor.Side(toString(), name, content);
     }
 
     /** Name and revision, without the values. */

@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -158,6 +157,9 @@ public final class PlanCommand extends ClusterCommand {
                 .forEach((id, left) -> notes.append(StatusReport.lines("left to rollout " + id + ": ", left)));
         notes.append(
                 StatusReport.lines("the files no longer have its values, so apply aborts rollout ", plan.aborts()));
+        Map<String, List<?>> places = new TreeMap<>();
+        differences.forEach(diff -> places.put(diff.namespace(), diff.moves()));
+        places.values().removeIf(List::isEmpty);
         return new Report(
                         refusal.isPresent() || (isChecking && differs) ? ExitCode.REFUSED : ExitCode.DONE,
                         Diff.text(differences) + moves + (refusal.isEmpty() ? summary : ""),
@@ -178,15 +180,7 @@ public final class PlanCommand extends ClusterCommand {
                                         Stream.concat(view.warnings().stream(), dryRun.warnings().stream())
                                                 .toList())
                                 .with("reordered", view.reordered())
-                                .with(
-                                        "moves",
-                                        differences.stream()
-                                                .filter(diff -> !diff.moves().isEmpty())
-                                                .collect(Collectors.toMap(
-                                                        Diff::namespace,
-                                                        Diff::moves,
-                                                        (one, same) -> one,
-                                                        TreeMap::new))))
+                                .with("moves", places))
                 .with(RolloutNotices.ofDryRun(dryRun).without(plan.aborts()));
     }
 

@@ -30,7 +30,7 @@ final class RolloutOrders {
         plan.namespaces().forEach((namespace, patch) -> {
             Optional<List<String>> order = patch.order()
                     .filter(keys -> !keys.isEmpty())
-                    .flatMap(keys -> ahead(namespace, patch, cluster.valuesInOrder(namespace), warn));
+                    .flatMap(keys -> storableOrder(namespace, patch, cluster.valuesInOrder(namespace), warn));
             patches.put(namespace, new NamespacePatch(Optional.empty(), Optional.empty(), order));
         });
         boolean hasOrder =
@@ -38,7 +38,7 @@ final class RolloutOrders {
         return hasOrder ? Optional.of(new PatchBody(patches)) : Optional.empty();
     }
 
-    private static Optional<List<String>> ahead(
+    private static Optional<List<String>> storableOrder(
             String namespace, NamespacePatch patch, Map<String, String> present, Consumer<String> warn) {
         List<String> keys = patch.order().orElseThrow();
         OrderChange.Kind kind = OrderChange.of(present, keys).kind();
@@ -52,7 +52,7 @@ final class RolloutOrders {
                     + ", which a rollout cannot; apply that change first, without --steps");
         }
         warn.accept("within the items of lists of " + namespace + ", keys keep their present order;"
-                + " after the rollout, plan again and apply without --steps to store that of the file");
+                + " after the rollout, plan again and apply without --steps to store the file's order");
         return Optional.of(OrderChange.withoutMoves(present, keys));
     }
 }

@@ -30,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -118,8 +119,10 @@ final class ListPutCommand extends WriteCommand {
         Map<String, @Nullable String> changes =
                 new TreeMap<>(cluster.sealIfNeeded(namespace, values, false).checked(false));
         changes.put(ClientLists.whole(name), null);
+        Optional<String> time =
+                Optional.ofNullable(effectiveAt).map(PastMoment::instant).map(Instant::toString);
         Optional<Map<String, List<String>>> order =
-                file == null ? Optional.empty() : order(cluster, List.copyOf(values.keySet()));
+                file == null ? Optional.empty() : prepareOrder(cluster, List.copyOf(values.keySet()));
         if (steps != null) {
             Map<String, CandidatesBody> candidates = Map.of(namespace, new CandidatesBody(changes));
             return startRollout(cluster, options.addTo(request("POST", "rollouts"), candidates, steps));
@@ -131,15 +134,13 @@ final class ListPutCommand extends WriteCommand {
                 Optional.ofNullable(value),
                 Optional.ofNullable(value == null ? null : expiresAfter).map(Duration::toString),
                 value == null)));
-        Optional<String> time =
-                Optional.ofNullable(effectiveAt).map(PastMoment::instant).map(Instant::toString);
         ApiRequest write =
                 request("POST", "transactions").withBody(new TransactionBody(List.of(), body, false, time, order));
         return report(cluster, cluster.write(write, List.of(namespace)));
     }
 
-    /** Returns the order for the write itself. An order cannot expire or wait, so then only the places of new keys are stored, ahead. */
-    private Optional<Map<String, List<String>>> order(ClusterClient cluster, List<String> keys) {
+    /** Returns the order to send with the write. An order cannot expire or wait; then this stores only the places of new keys, now. */
+    private Optional<Map<String, List<String>>> prepareOrder(ClusterClient cluster, List<String> keys) {
         if (!cluster.keepsOrder()) {
             return Optional.empty();
         } else if (steps == null && expiresAfter == null && effectiveAt == null) {
@@ -148,13 +149,13 @@ final class ListPutCommand extends WriteCommand {
         Map<String, String> present = cluster.valuesInOrder(namespace);
         present.keySet().removeIf(key -> !ClientLists.isIn(name, key));
         OrderChange.Kind kind = OrderChange.of(present, keys).kind();
-        if (kind == OrderChange.Kind.MOVES || kind == OrderChange.Kind.FIRST) {
+        boolean isSorted = present instanceof SortedMap; // a first order would change how layers are merged
+        if (isSorted ? kind != OrderChange.Kind.NONE : kind == OrderChange.Kind.MOVES) {
             program()
-                    .warn(
-                            "the present keys of " + name
-                                    + " keep their order; only list put without --for, --at and --steps stores that of the file");
+                    .warn("the keys of " + name + (isSorted ? " stay sorted" : " keep their order")
+                            + "; only list put without --for, --at and --steps stores the file's order");
         }
-        if (!present.keySet().containsAll(keys)) {
+        if (!isSorted && !present.keySet().containsAll(keys)) {
             var patch = new NamespacePatch(
                     Optional.empty(), Optional.empty(), Optional.of(OrderChange.withoutMoves(present, keys)));
             cluster.send(

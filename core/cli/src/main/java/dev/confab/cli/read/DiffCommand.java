@@ -54,16 +54,10 @@ public final class DiffCommand extends ClusterCommand {
                 .withText("from", from == null ? null : PastMoment.fixed(from))
                 .withText("to", to == null ? null : PastMoment.fixed(to));
         Diff diff = Diff.of(cluster.send(request, DifferenceView.class)).without(this::isOnlyResealed);
-        Report report = Report.done(
-                Diff.text(List.of(diff)),
-                Json.object(
-                                "from",
-                                diff.comparison().from(),
-                                "to",
-                                diff.comparison().to(),
-                                "changes",
-                                Diff.json(List.of(diff)))
-                        .withAll(Diff.effects(List.of(diff))));
+        List<Diff> diffs = List.of(diff);
+        var sides = diff.comparison();
+        var json = Json.object("from", sides.from(), "to", sides.to(), "changes", Diff.json(diffs));
+        Report report = Report.done(Diff.text(diffs), json.withAll(Diff.effects(diffs)));
         return report.with(RolloutNotices.of(cluster, other == null ? List.of(namespace) : List.of(namespace, other)));
     }
 

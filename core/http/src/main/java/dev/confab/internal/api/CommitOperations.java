@@ -44,7 +44,7 @@ final class CommitOperations {
         return new SharedCommits(commits, revisions.size() > COMMITS_MAX);
     }
 
-    /** Gives the keys that a commit changed or moved their values or places from before it. A list goes back whole. */
+    /** Restores the values and places that a commit changed. A list is restored whole. */
     static Record revert(Call call) {
         String namespace = call.readableNamespace();
         long revision = HistoryOperations.revision(call, namespace, call.query().require("revision"));
@@ -53,15 +53,12 @@ final class CommitOperations {
         Conditions.of(call).revision().ifPresent(rollback::ifRevision);
         changedKeys(call, namespace, revision).forEach((name, keys) -> {
             write.requireWrite(name, keys);
-            call.node()
-                    .history()
-                    .reorderings(name, revision)
-                    .forEach(move -> rollback.places(name, move.keys().toArray(String[]::new)));
-            if (keys.isEmpty()) {
-                rollback.places(name);
-                return;
+            var moved =
+                    call.node().history().reorderings(name, revision).stream().flatMap(move -> move.keys().stream());
+            rollback.places(name, moved.toArray(String[]::new));
+            if (!keys.isEmpty()) {
+                rollback.keys(name, keys.toArray(String[]::new));
             }
-            rollback.keys(name, keys.toArray(String[]::new));
             ListOperations.concerned(keys, keys, call.state().namespace(name).keys())
                     .keySet()
                     .forEach(list -> rollback.list(name, list));

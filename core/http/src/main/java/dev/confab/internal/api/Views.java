@@ -4,7 +4,7 @@ import dev.confab.history.Comparison;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
 import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
-import dev.confab.internal.history.NamespaceParts;
+import dev.confab.internal.history.NamespaceContent;
 import dev.confab.internal.state.State;
 import dev.confab.rollout.RolloutStatus;
 import java.util.ArrayList;
@@ -47,8 +47,8 @@ final class Views {
 
     /** Of two namespaces as they are stored now. */
     static Comparison comparison(Call call, String from, String to) {
-        return NamespaceParts.of(call.state(), from)
-                .effectsTo(NamespaceParts.of(call.state(), to))
+        return NamespaceContent.of(call.state(), from)
+                .effectsTo(NamespaceContent.of(call.state(), to))
                 .attachTo(Comparison.of(from, call.values(from), to, call.values(to)));
     }
 

@@ -2,6 +2,7 @@ package dev.confab.internal.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.internal.json.JsonObject;
 import org.junit.jupiter.api.Test;
 
 /** The order of keys over HTTP. */
@@ -22,6 +23,27 @@ final class OrderRoutesTest extends SharedCluster {
                 .contains("\"ordered\":true,\"values\":{\"b\"");
         assertThat(admin.send("GET namespaces/prod/order?format=yaml").text()).isEqualTo("b: \"1\"\na: \"1\"\n");
         assertThat(admin.send("GET layers/prod/order?format=properties").text()).startsWith("b=1\na=1\n");
+    }
+
+    @Test
+    void shouldUndoAValueWithoutALaterMoveAndThenThatMove() {
+        admin.send("PUT namespaces/prod/undone {'values':{'c':'1','b':'1','a':'1'}}")
+                .is("200");
+        long value = revisionOf("PUT namespaces/prod/undone {'values':{'c':'1','b':'1','a':'2'}}");
+        long move = revisionOf("PUT namespaces/prod/undone {'values':{'a':'2','c':'1','b':'1'}}");
+
+        admin.send("POST reverts/prod/undone?revision=" + value).is("200");
+        assertThat(admin.send("GET namespaces/prod/undone?format=properties").text())
+                .isEqualTo("a=1\nc=1\nb=1\n");
+        long undo = revisionOf("POST reverts/prod/undone?revision=" + move);
+
+        assertThat(admin.send("GET namespaces/prod/undone?format=properties").text())
+                .isEqualTo("c=1\nb=1\na=1\n");
+        assertThat(admin.send("GET history/prod/undone").text()).contains("\"rolledBackBy\":" + undo);
+    }
+
+    private long revisionOf(String write) {
+        return JsonObject.parse(admin.send(write).text()).number("revision");
     }
 
     @Test

@@ -4,7 +4,7 @@ import dev.confab.gossip.membership.MemberState;
 import dev.confab.history.Comparison;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.membership.MemberView;
-import dev.confab.internal.history.NamespaceParts;
+import dev.confab.internal.history.NamespaceContent;
 import dev.confab.internal.history.SealedComparisons;
 import dev.confab.internal.replica.ReadableState;
 import dev.confab.internal.replica.Replica;
@@ -175,11 +175,11 @@ public final class RolloutStatuses {
         });
         Comparison changes =
                 Comparison.of(namespace + "@" + state.revision(), before, namespace + " (rollout " + id + ")", after);
-        NamespaceParts stable = NamespaceParts.of(state, namespace);
+        NamespaceContent stable = NamespaceContent.of(state, namespace);
         Map<String, @Nullable VersionedValue> candidates = new HashMap<>();
         changes.removed().keySet().forEach(key -> candidates.put(key, null));
         changes.added().forEach((key, value) -> candidates.put(key, new VersionedValue(value, 1, 1)));
-        stable.effectsTo(new NamespaceParts(stable.values().with(candidates), stable.order(), null))
+        stable.effectsTo(new NamespaceContent(stable.values().with(candidates), stable.order(), null))
                 .attachTo(changes);
         return SealedComparisons.marked(changes, state.seals().covers(namespace));
     }

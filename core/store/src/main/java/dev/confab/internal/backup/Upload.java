@@ -56,7 +56,7 @@ final class Upload {
 
     void requireWanted() {
         if (isCancelled) {
-            throw new CancellationException("a later backup has replaced this one");
+            throw new CancellationException("the upload was cancelled");
         }
     }
 }

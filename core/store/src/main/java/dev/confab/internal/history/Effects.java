@@ -9,9 +9,7 @@ import java.util.List;
 /** What differs in a namespace besides its values. It is attached to comparisons and past commits, which are released records. Immutable. */
 public record Effects(List<KeyMove> moves, List<ExpiryChange> expiries) {
 
-    public static final Effects NONE = new Effects(List.of(), List.of());
-
-    private static final Attachments<Record, Effects> ATTACHED = new Attachments<>(NONE);
+    private static final Attachments<Record, Effects> ATTACHED = new Attachments<>(new Effects(List.of(), List.of()));
 
     public Effects {
         moves = List.copyOf(moves);

@@ -27,7 +27,7 @@ public final class HistoryDecryptor {
     private final Keyring keyring;
 
     /** A namespace as it is stored, and what a comparison calls it. */
-    public record Side(String title, String namespace, NamespaceParts parts) {}
+    public record Side(String title, String namespace, NamespaceContent content) {}
 
     public HistoryDecryptor(Supplier<Seals> seals, Keyring keyring) {
         this.seals = seals;
@@ -73,18 +73,16 @@ public final class HistoryDecryptor {
     }
 
     private PastCommit open(String namespace, PastCommit stored) {
-        return Effects.of(stored)
-                .attachTo(new PastCommit(
-                        stored.revision(),
-                        stored.time(),
-                        stored.author(),
-                        stored.node(),
-                        stored.reason(),
-                        stored.changes().stream()
-                                .map(step -> open(namespace, step))
-                                .toList(),
-                        stored.rollbackTo(),
-                        stored.rolledBackBy()));
+        PastCommit opened = new PastCommit(
+                stored.revision(),
+                stored.time(),
+                stored.author(),
+                stored.node(),
+                stored.reason(),
+                stored.changes().stream().map(step -> open(namespace, step)).toList(),
+                stored.rollbackTo(),
+                stored.rolledBackBy());
+        return Effects.of(stored).attachTo(opened);
     }
 
     private KeyStep open(String namespace, KeyStep step) {
@@ -100,7 +98,7 @@ public final class HistoryDecryptor {
         Comparison opened =
                 Comparison.of(before.title(), differing(before, after), after.title(), differing(after, before));
         return SealedComparisons.marked(
-                before.parts().effectsTo(after.parts()).attachTo(opened),
+                before.content().effectsTo(after.content()).attachTo(opened),
                 isSealed(before.namespace()) || isSealed(after.namespace()));
     }
 
@@ -108,8 +106,8 @@ public final class HistoryDecryptor {
     private Map<String, String> differing(Side side, Side other) {
         boolean isSamePlace = side.namespace().equals(other.namespace());
         Map<String, String> values = new HashMap<>();
-        side.parts().values().toMap().forEach((key, stored) -> {
-            if (!isSamePlace || !stored.equals(other.parts().values().value(key))) {
+        side.content().values().toMap().forEach((key, stored) -> {
+            if (!isSamePlace || !stored.equals(other.content().values().value(key))) {
                 values.put(key, openIfPossible(side.namespace(), key, stored));
             }
         });

@@ -47,7 +47,7 @@ final class HistoryReads {
         return read(what, reading -> {
             Map<String, PastView> views = new LinkedHashMap<>();
             for (Map.Entry<String, Long> asked : revisions.entrySet()) {
-                NamespaceParts then = new PastParts(history, reading).at(asked.getKey(), asked.getValue());
+                NamespaceContent then = new PastNamespaces(history, reading).at(asked.getKey(), asked.getValue());
                 views.put(asked.getKey(), PastViewAccess.VIEW.get().create(asked.getKey(), asked.getValue(), then));
             }
             return views;
@@ -62,14 +62,12 @@ final class HistoryReads {
             Part part = Part.of(range, found.revisions());
             List<HistoryRange> holes = holesIn(range, part);
             Map<Long, List<KeyMove>> moves = key == null
-                    ? new PastParts(history, reading).moves(namespace, part.revisions(), holes.isEmpty())
+                    ? new PastNamespaces(history, reading).moves(namespace, part.revisions(), holes.isEmpty())
                     : Map.of();
             List<PastCommit> commits = reading.commits(namespace, key, part.revisions(), found.rollbacks());
             for (PastCommit commit : commits) {
-                new Effects(
-                                moves.getOrDefault(commit.revision(), List.of()),
-                                reading.expiries(namespace, key, commit.revision()))
-                        .attachTo(commit);
+                List<KeyMove> own = moves.getOrDefault(commit.revision(), List.of());
+                new Effects(own, reading.expiries(namespace, key, commit.revision())).attachTo(commit);
             }
             return Holes.attach(new HistoryPage(commits, part.next(), found.oldest()), holes);
         });

@@ -9,9 +9,9 @@ public interface PastViewAccess {
     ApiAccess<PastViewAccess> VIEW = ApiAccess.to(PastView.class);
 
     /** Returns a view of the stored text. */
-    PastView create(String name, long revision, NamespaceParts parts);
+    PastView create(String name, long revision, NamespaceContent content);
 
-    NamespaceParts parts(PastView view);
+    NamespaceContent content(PastView view);
 
     /** Returns the same view, read through that decryptor. */
     PastView openedBy(PastView stored, HistoryDecryptor decryptor);

@@ -51,14 +51,14 @@ final class RecordScan {
             Commit commit = CommitRecord.scan(
                     WireReader.of(first, body.length()), WireReader.of(second, body.length()), (change, before) -> {
                         if (AuditEntries.isShown(change.namespace())) {
-                            AuditChange shown =
-                                    AuditEntries.change(change.namespace(), change.key(), before, change.value());
                             named.add(change.namespace());
-                            action.accept(shown);
+                            action.accept(
+                                    AuditEntries.change(change.namespace(), change.key(), before, change.value()));
                         } else if (SystemNamespaces.isOrder(change.namespace())) {
                             reordered.add(SystemNamespaces.subject(change.namespace()));
                         }
                     });
+            // Unlike in the audit, only a changed value hides the reordering: an undo must find it.
             reordered.removeAll(named);
             reordered.forEach(namespace -> action.accept(AuditEntries.reordering(namespace)));
             return Optional.of(AuditEntries.of(commit.revision(), commit.time(), commit.cause(), null, List.of()));

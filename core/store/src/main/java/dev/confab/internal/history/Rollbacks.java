@@ -27,7 +27,8 @@ final class Rollbacks {
 
         boolean undid(long earlier, Collection<String> changed) {
             boolean isBetween = to < earlier && earlier < revision;
-            return isBetween && (isWhole || !Collections.disjoint(keys, changed));
+            boolean isOfOrderAlone = keys.isEmpty() && changed.isEmpty() && to == earlier - 1;
+            return isBetween && (isWhole || isOfOrderAlone || !Collections.disjoint(keys, changed));
         }
     }
 

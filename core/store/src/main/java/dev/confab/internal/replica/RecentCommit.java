@@ -109,7 +109,7 @@ public final class RecentCommit {
         return Optional.ofNullable(replaced[index]);
     }
 
-    /** Returns a later state with the values that this commit replaced, by no commit. */
+    /** Returns that later state with this commit's changes reverted. Nothing is committed. */
     public State undoneIn(State later) {
         Map<String, Map<String, @Nullable VersionedValue>> old = new HashMap<>();
         List<Change> changes = commit().changes();

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Warns of what one write does to the lists of a namespace that its writer may not intend, although they stay whole. Pure. */
+/** Warns if a write turns a text into list items, makes a temporary list permanent, or leaves a mix after its expiry. Pure. */
 public record ListEdits(State before, State after, String namespace) {
 
     /** For a write that names those keys, and takes effect at that time. */
@@ -58,7 +58,7 @@ public record ListEdits(State before, State after, String namespace) {
             }
             if (!left.isEmpty()) {
                 keys.removeIf(key -> expiries(after).value(key) == null);
-                warnings.add("this write does not end with the temporary list " + list + " in " + namespace
+                warnings.add("this write does not expire together with the temporary list " + list + " in " + namespace
                         + ", so a mix of two lists is left after the expiry; to keep the list as it is: "
                         + ShellLine.of("confab pending cancel", namespace + ":" + keys.get(0)));
             } else if (!isCancellation) {

@@ -3,7 +3,6 @@ package dev.confab.internal.state;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -61,17 +60,11 @@ public final class OrderWrites {
                 : merging(state, namespace, merged(present, distinct));
     }
 
-    /**
-     * For a write after which the namespace has the keys {@code result}: gives those of them that are {@code named} the places that they
-     * have in the model. Empty if they get these anyway, or if the cluster stores no order.
-     */
-    public static Optional<Assignment> placing(
-            State state, String namespace, Collection<String> result, List<String> model, Collection<String> named) {
-        List<String> unplaced = KeyOrder.of(state, namespace).arrange(result);
-        List<String> placed = KeyMoves.placed(unplaced, model, named);
-        return placed.equals(unplaced) || !OrderRecords.areValidIn(state)
+    /** For a write after which the namespace is to have exactly those keys in that order. Empty if they get it anyway. */
+    public static Optional<Assignment> placing(State state, String namespace, List<String> keys) {
+        return KeyOrder.of(state, namespace).arrange(keys).equals(keys) || !OrderRecords.areValidIn(state)
                 ? Optional.empty()
-                : merging(state, namespace, placed);
+                : merging(state, namespace, keys);
     }
 
     /** Returns the assignment of those records, such as a namespace has had before. */

@@ -53,7 +53,7 @@ final class ValueBean implements Updatable {
         this.name = name;
         this.bean = bean;
         this.points = reads.of(name).points();
-        points.forEach(point -> onTaken(point, start));
+        points.forEach(point -> recordTextsAndWarn(point, start));
     }
 
     @Override
@@ -86,7 +86,7 @@ final class ValueBean implements Updatable {
         }
         try {
             update(point, properties);
-            onTaken(point, properties);
+            recordTextsAndWarn(point, properties);
             return null;
         } catch (RuntimeException | Error e) {
             Retry.rethrowShortage(e);
@@ -94,7 +94,7 @@ final class ValueBean implements Updatable {
         }
     }
 
-    private void onTaken(ValuePoint point, PropertySnapshot properties) {
+    private void recordTextsAndWarn(ValuePoint point, PropertySnapshot properties) {
         texts.put(
                 point,
                 properties.lookupsFor(point.expression().text()).stream()

@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
  * @param order its {@link OrderRecords}; null if the history no longer has them
  * @param expiries those of its temporary values; null if the history no longer has them
  */
-public record NamespaceParts(
+public record NamespaceContent(
         Namespace values,
         @Nullable Namespace order,
         @Nullable Namespace expiries) {
 
-    public static NamespaceParts of(State state, String namespace) {
+    public static NamespaceContent of(State state, String namespace) {
         return SystemNamespaces.isReserved(namespace)
-                ? new NamespaceParts(state.namespace(namespace), null, null)
-                : new NamespaceParts(
+                ? new NamespaceContent(state.namespace(namespace), null, null)
+                : new NamespaceContent(
                         state.namespace(namespace),
                         OrderRecords.of(state, namespace),
                         state.namespace(SystemNamespaces.expiry(namespace)));
@@ -43,12 +43,12 @@ public record NamespaceParts(
                 : order.keyOrder().arrange(values.values().keys());
     }
 
-    public Effects effectsTo(NamespaceParts after) {
+    public Effects effectsTo(NamespaceContent after) {
         return new Effects(movesTo(after), expiriesTo(after));
     }
 
     /** The keys that move, and the added ones. None if the keys are sorted on both sides, or none stays. */
-    List<KeyMove> movesTo(NamespaceParts after) {
+    List<KeyMove> movesTo(NamespaceContent after) {
         if (order == null || after.order == null || order.size() + after.order.size() == 0) {
             return List.of();
         }
@@ -58,7 +58,7 @@ public record NamespaceParts(
             return List.of();
         }
         List<String> sequence = after.keysInOrder();
-        Set<String> moved = KeyMoves.moved(keysInOrder(), sequence);
+        Set<String> moved = order.equals(after.order) ? Set.of() : KeyMoves.moved(keysInOrder(), sequence);
         List<KeyMove> moves = new ArrayList<>();
         for (int start = 0, end = 0; start < sequence.size(); start = ++end) {
             while (end < sequence.size() && (moved.contains(sequence.get(end)) || lacks(sequence.get(end)))) {
@@ -77,7 +77,7 @@ public record NamespaceParts(
         return values.value(key) == null;
     }
 
-    private List<ExpiryChange> expiriesTo(NamespaceParts after) {
+    private List<ExpiryChange> expiriesTo(NamespaceContent after) {
         List<ExpiryChange> changes = new ArrayList<>();
         if (expiries != null && after.expiries != null) {
             SortedSet<String> keys = new TreeSet<>(expiries.keys());

@@ -12,18 +12,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Rebuilds namespaces as they were, with their order and expiries, for one read. Blocks on the disk. */
-record PastParts(HistoryStateAccess history, RecordReader reading) {
+record PastNamespaces(HistoryStateAccess history, RecordReader reading) {
 
-    NamespaceParts at(String namespace, long revision) throws IOException {
+    NamespaceContent at(String namespace, long revision) throws IOException {
         Namespace values = valuesAt(namespace, revision);
-        NamespaceParts present = present(namespace);
+        NamespaceContent present = present(namespace);
         Namespace order = partAt(present.order(), SystemNamespaces.order(namespace), revision);
         LabelSnapshot.Place place = new LabelSnapshot.Place(namespace, revision);
         // A label keeps the order too, so one without it is from before the first.
         boolean wasSorted = order == null
                 && present.order() != null
                 && history.look(state -> state.labelSnapshots().copies().of(place) != null);
-        return new NamespaceParts(
+        return new NamespaceContent(
                 values,
                 wasSorted ? Namespace.of(Map.of()) : order,
                 partAt(present.expiries(), SystemNamespaces.expiry(namespace), revision));
@@ -32,22 +32,22 @@ record PastParts(HistoryStateAccess history, RecordReader reading) {
     /**
      * Returns the moves of those commits by their revision, as far as the history knows them.
      *
-     * @param isWhole whether no commit of the namespace lies between them, so that each can be undone to reach the next
+     * @param hasNoHoles whether no commit of the namespace lies between them, so that each can be undone to reach the next
      */
-    Map<Long, List<KeyMove>> moves(String namespace, List<Long> newestFirst, boolean isWhole) throws IOException {
+    Map<Long, List<KeyMove>> moves(String namespace, List<Long> newestFirst, boolean hasNoHoles) throws IOException {
         Map<Long, List<KeyMove>> moves = new HashMap<>();
         Namespace order = present(namespace).order();
         if (order == null || (order.size() == 0 && order.revision() == 0)) {
             return moves;
         }
-        NamespaceParts after = null;
+        NamespaceContent after = null;
         for (long revision : newestFirst) {
             try {
-                after = after != null && isWhole ? after : at(namespace, revision);
+                after = after != null && hasNoHoles ? after : at(namespace, revision);
             } catch (HistoryGoneException e) {
                 continue;
             }
-            NamespaceParts before = new NamespaceParts(
+            NamespaceContent before = new NamespaceContent(
                     undone(after.values(), namespace, revision),
                     after.order() == null ? null : undone(after.order(), SystemNamespaces.order(namespace), revision),
                     null);
@@ -63,8 +63,8 @@ record PastParts(HistoryStateAccess history, RecordReader reading) {
         return replaced.isEmpty() ? after : after.with(replaced);
     }
 
-    private NamespaceParts present(String namespace) {
-        return history.look(state -> NamespaceParts.of(state.latest(), namespace));
+    private NamespaceContent present(String namespace) {
+        return history.look(state -> NamespaceContent.of(state.latest(), namespace));
     }
 
     private @Nullable Namespace partAt(@Nullable Namespace present, String name, long revision) throws IOException {
