@@ -116,12 +116,24 @@ final class OrderCommandsTest {
 
         assertThat(moved.err()).contains("which a rollout cannot");
         assertThat(started.err()).contains("plan again and apply without --steps");
+        git.merge("gate", "");
         assertThat(exported("gate")).isEqualTo(before);
         assertThat(git.run("rollout show " + started.out()).out())
                 .contains("~routes[0].log now comes after routes[0].id");
         node.rollout(started.out().strip()).promote().join();
         git.merge("gate", "");
         assertThat(exported("gate")).isEqualTo("z routes[0].id routes[0].log routes[0].path routes[0].uri a");
+    }
+
+    @Test
+    void shouldNotRollOutARouteWithTheRuleOrderOfAnother() {
+        String second = "{id: b, rules: {all: deny, admin: permit}}";
+        git.write("nested.yml", "routes: [{id: a, rules: {admin: deny, all: permit}}, " + second + "]")
+                .merge("nested", "");
+
+        Ended refused = git.write("nested.yml", "routes: [" + second + "]").merge("nested", GRADUALLY);
+
+        assertThat(refused.err()).contains("which a rollout cannot");
     }
 
     @Test
@@ -144,7 +156,7 @@ final class OrderCommandsTest {
     }
 
     @Test
-    void shouldSayThatAProfilesRuleComesBehindTheBasesUntilThatIsMoved() {
+    void shouldSayThatAProfilesRuleComesBehindTheBasesCatchAll() {
         String profile = "\n---\nspring.config.activate.on-profile: prod\n";
         String line = "import profiled ~/config/app.yml --profile prod --dry-run";
 
@@ -158,7 +170,8 @@ final class OrderCommandsTest {
                 .contains("routes.admin.path of the profile comes after routes.all.path");
         assertThat(git.write(
                                 "app.yml",
-                                "db: {user: a}" + profile + "db.url: b\nrules: {'[/admin]': admin, '[/**]': all}")
+                                "rules: {'[/login]': all}" + profile
+                                        + "db.url: b\nrules: {'[/admin]': admin, '[/**]': all}")
                         .run(line)
                         .err())
                 .doesNotContain("comes after", "expected");

@@ -51,8 +51,9 @@ final class RolloutOrders {
             throw new RefusedException("the plan changes the order of the keys of " + namespace
                     + ", which a rollout cannot; apply that change first, without --steps");
         }
-        warn.accept("within the items of lists of " + namespace + ", keys keep their present order;"
-                + " after the rollout, plan again and apply without --steps to store the file's order");
+        warn.accept(
+                "an item of a list of " + namespace + " gets its fields in the order of the item whose index it takes;"
+                        + " after the rollout, plan again and apply without --steps to store the file's order");
         return Optional.of(OrderChange.withoutMoves(present, keys));
     }
 }

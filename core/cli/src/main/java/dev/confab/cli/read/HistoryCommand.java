@@ -120,7 +120,9 @@ public final class HistoryCommand extends ClusterCommand {
         rows(
                 List.of(entry.revision(), inSeconds(entry.time()), entry.author(), entry.reason()),
                 Stream.concat(
-                                entry.changes().stream().map(HistoryCommand::sentence),
+                                entry.changes().stream()
+                                        .filter(change -> !change.what().equals("order"))
+                                        .map(HistoryCommand::sentence),
                                 entry.moves().entrySet().stream()
                                         .flatMap(moves -> Diff.sentences(moves.getValue(), List.of())
                                                 .map(line -> moves.getKey() + " " + line)))

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds a rule of a profile behind a rule of the base. An import keeps the order of the file, whereas Spring Boot lists the profile's
- * document first. Rules are the entries of a map with keys in brackets, or of a map that has a {@code **} pattern.
+ * Finds a rule of a profile behind a catch-all of the base. An import keeps the order of the file, whereas Spring Boot lists the profile's
+ * document first. A catch-all is a key in brackets or a value with {@code **}.
  */
 final class ProfileOrder {
 
@@ -33,7 +33,7 @@ final class ProfileOrder {
                 if (earlier != null) {
                     return Optional.of(key + " of the profile comes after " + earlier
                             + ", whereas Spring Boot puts a profile's keys first; if the first match wins,"
-                            + " move " + earlier + " from the base to the end of each profile's document");
+                            + " import a file of one document that has the order you need");
                 }
             }
         }
@@ -42,7 +42,7 @@ final class ProfileOrder {
 
     private static Optional<String> mapOf(String key, String value) {
         Matcher map = BRACKETED.matcher(key);
-        if (map.matches()) {
+        if (key.contains("**") && map.matches()) {
             return Optional.of(map.group(1));
         }
         map = NAMED.matcher(key);

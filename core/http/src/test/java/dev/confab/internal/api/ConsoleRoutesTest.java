@@ -59,6 +59,7 @@ final class ConsoleRoutesTest extends SharedCluster {
     }
 
     @Test
+    @SuppressWarnings("try") // the subscriptions only have to be open
     void shouldSayWhichReadersOnlyWatchTheNamespace() {
         String longKey = "z".repeat(200);
         ConfigMap map = served.node.map("prod/read");

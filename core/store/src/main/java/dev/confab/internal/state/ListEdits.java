@@ -2,6 +2,7 @@ package dev.confab.internal.state;
 
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.text.ShellLine;
+import dev.confab.model.VersionedValue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,7 +43,13 @@ public record ListEdits(State before, State after, String namespace) {
                 .filter(key -> now.value(key) == null && !"".equals(old.value(key)))
                 .filter(key -> lists.contains(KeyGroups.uniform(key)))
                 .map(key -> "this write turns the text " + key + " in " + namespace + " into items, which no"
-                        + " placeholder reads, as in a @Value; if an application needs the text: " + rollback(key));
+                        + " placeholder reads, as in a @Value; if an application needs the text: "
+                        + rollback(
+                                key,
+                                now,
+                                items.stream()
+                                        .filter(item -> ListKeys.isIn(key, item))
+                                        .toList()));
     }
 
     /** The temporary lists that become permanent, unless by a cancellation, or will become a mix of two lists. */
@@ -64,7 +71,7 @@ public record ListEdits(State before, State after, String namespace) {
             } else if (!isCancellation) {
                 warnings.add("this write makes the temporary list " + list + " in " + namespace
                         + " permanent, so nothing comes back at " + planned.get(0)
-                        + "; to bring back the list before it: " + rollback(list));
+                        + "; to bring back the list before it: " + rollback(list, expiries(before), keys));
             }
         });
         return warnings;
@@ -107,7 +114,13 @@ public record ListEdits(State before, State after, String namespace) {
         return state.namespace(SystemNamespaces.expiry(namespace));
     }
 
-    private String rollback(String list) {
-        return ShellLine.of("confab rollback", namespace) + ShellLine.of(" --list", list) + " --to MOMENT";
+    /** The command that returns to before the first write of those keys. */
+    private String rollback(String list, Namespace written, List<String> keys) {
+        long first = keys.stream()
+                .flatMap(key -> written.get(key).stream())
+                .mapToLong(VersionedValue::revision)
+                .min()
+                .orElse(after.revision());
+        return ShellLine.of("confab rollback", namespace) + ShellLine.of(" --list", list) + " --to " + (first - 1);
     }
 }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -59,7 +60,7 @@ public record OrderChange(Kind kind, String move) {
         return KeyMoves.placed(keys, file, added);
     }
 
-    /** Whether keys move only within the lists that have a changed key, as when an item takes the index of another. */
+    /** Whether only the fields of items move, in lists that have a changed key, as when an item takes the index of another. */
     public static boolean isWithinLists(Map<String, String> present, List<String> file, Set<String> changed) {
         Map<String, String> lists = new HashMap<>();
         ListKeys.grouped(Stream.concat(present.keySet().stream(), file.stream())
@@ -74,7 +75,16 @@ public record OrderChange(Kind kind, String move) {
                 .map(key -> lists.getOrDefault(key, key))
                 .distinct()
                 .toList();
+        Map<String, List<String>> old = present.keySet().stream().collect(Collectors.groupingBy(OrderChange::fieldOf));
         return KeyMoves.moved(folded.apply(present.keySet()), folded.apply(file))
-                .isEmpty();
+                        .isEmpty()
+                && file.stream().collect(Collectors.groupingBy(OrderChange::fieldOf)).entrySet().stream()
+                        .allMatch(map -> KeyMoves.moved(old.getOrDefault(map.getKey(), List.of()), map.getValue())
+                                .isEmpty());
+    }
+
+    /** The field of an item that the key is in. The keys below a field, and those in brackets, are a map, whose order may matter. */
+    private static String fieldOf(String key) {
+        return key.replaceFirst("(.*\\[\\d+](\\.[^.\\[]+|\\[(?!\\d+]))).*", "$1");
     }
 }

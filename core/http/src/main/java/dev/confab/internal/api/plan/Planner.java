@@ -16,6 +16,7 @@ import dev.confab.schema.Rule;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -138,8 +139,7 @@ public final class Planner {
     }
 
     private Optional<List<String>> newOrder(String namespace, Contents present) {
-        List<String> keys =
-                List.copyOf(files.values().getOrDefault(namespace, Map.of()).keySet());
+        List<String> keys = keysToStore(namespace, present.values());
         OrderChange change = OrderChange.of(present.values(), keys);
         if (change.kind() == OrderChange.Kind.NONE) {
             return Optional.empty();
@@ -152,6 +152,23 @@ public final class Planner {
             reordered.put(namespace, change.move());
         }
         return keepsOrder ? Optional.of(keys) : Optional.empty();
+    }
+
+    /** Those of the file. A list that is left to a rollout keeps its order, which is also that of its stable items. */
+    private List<String> keysToStore(String namespace, Map<String, String> present) {
+        Set<String> held = new HashSet<>();
+        for (String key : promoted.getOrDefault(namespace, Map.of()).keySet()) {
+            if (key.contains("[")
+                    && !held.contains(key)
+                    && pendingKeys(namespace).matchesFileAfter(key, in(promoted, namespace))) {
+                held.addAll(pendingKeys(namespace).withItsList(key));
+            }
+        }
+        held.removeIf(key -> !present.containsKey(key) || !wanted(namespace).containsKey(key));
+        Iterator<String> kept = present.keySet().stream().filter(held::contains).iterator();
+        return wanted(namespace).keySet().stream()
+                .map(key -> held.contains(key) ? kept.next() : key)
+                .toList();
     }
 
     /** A temporary value stays if the file agrees with what will return. A list is temporary if one of its items is. */
