@@ -1056,7 +1056,7 @@ components:
       next: {$ref: '#/components/schemas/Revision', description: The upTo of the next page; this one may be empty though.},
       holes: {$ref: '#/components/schemas/Holes'},
       commits: {type: array, items: {allOf: [{$ref: '#/components/schemas/Commit'}], type: object, unevaluatedProperties: false, required: [node, changes], properties: {
-        moves: {type: object, description: By namespace., additionalProperties: {$ref: '#/components/schemas/Moves'}},
+        movesByNamespace: {type: object, additionalProperties: {$ref: '#/components/schemas/Moves'}},
         node: {type: string},
         changes: {type: array, items: {allOf: [{$ref: '#/components/schemas/Change'}], type: object, unevaluatedProperties: false, required: [what, namespace], properties: {
           what: {type: string, description: 'Such as value, label, grant or rollout.'}, namespace: {type: string}}}}}}}}}

@@ -38,7 +38,7 @@ export function Recent({ at: { upTo } }) {
 }
 
 /** @param {{commit: Commit, reveal: import('../values.js').Reveal}} props */
-function Summary({ commit: { revision, reason, changes, moves = {} }, reveal }) {
+function Summary({ commit: { revision, reason, changes, movesByNamespace: moves = {} }, reveal }) {
     /** A list is saved whole, so some of its items may have the value that they had. @param {Commit['changes'][number]} change */
     const isChangedValue = ({ what, before, after }) => what === 'value' && (before !== after || hasMask(after ?? ''));
     const listed = [
@@ -71,7 +71,7 @@ function Summary({ commit: { revision, reason, changes, moves = {} }, reveal }) 
 const historyLink = (ns) => (/^$|\*$/.test(ns) ? ns : link(ns, 'history', { ns }));
 
 /** @param {Commit} commit */
-function undo({ revision, changes, moves = {} }) {
+function undo({ revision, changes, movesByNamespace: moves = {} }) {
     const ns = changes.find(({ what }) => what === 'value')?.namespace ?? Object.keys(moves)[0];
     return ns && h('a', { href: address('undo', { ns, revision }), 'aria-label': `Undo revision ${revision}` }, 'Undo');
 }

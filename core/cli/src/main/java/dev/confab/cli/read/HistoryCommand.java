@@ -123,7 +123,7 @@ public final class HistoryCommand extends ClusterCommand {
                                 entry.changes().stream()
                                         .filter(change -> !change.what().equals("order"))
                                         .map(HistoryCommand::sentence),
-                                entry.moves().entrySet().stream()
+                                entry.movesByNamespace().entrySet().stream()
                                         .flatMap(moves -> Diff.sentences(moves.getValue(), List.of())
                                                 .map(line -> moves.getKey() + " " + line)))
                         .toList());

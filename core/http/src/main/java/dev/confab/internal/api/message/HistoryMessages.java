@@ -60,7 +60,7 @@ public interface HistoryMessages {
             String node,
             String reason,
             List<AuditChange> changes,
-            Map<String, List<KeyMove>> moves) {}
+            Map<String, List<KeyMove>> movesByNamespace) {}
 
     record EventPage(String position, @Json.Flag boolean sealed, List<EventView> events) {}
 
