@@ -11,6 +11,7 @@ import dev.confab.internal.text.Log;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +82,7 @@ final class ValueBean implements Updatable {
     private @Nullable String tryUpdate(ValuePoint point, PropertySnapshot properties) {
         for (ConfigurationPropertyName lost : items(point, properties)) {
             if (texts.getOrDefault(point, List.of()).contains(lost)) {
-                return ITEMS.formatted(lost);
+                return String.format(Locale.ROOT, ITEMS, lost);
             }
         }
         try {
@@ -101,7 +102,8 @@ final class ValueBean implements Updatable {
                         .filter(properties::isTextOfConfab)
                         .toList());
         items(point, properties)
-                .forEach(list -> LOG.warn("{} does not get the list for {}: {}", this, point, ITEMS.formatted(list)));
+                .forEach(list -> LOG.warn(
+                        "{} does not get the list for {}: {}", this, point, String.format(Locale.ROOT, ITEMS, list)));
     }
 
     /** The lists that the point's placeholders name and cannot read. */
