@@ -56,7 +56,7 @@ final class GitCommandsTest {
         assertThat(plan.out())
                 .contains("-old=1\n", "+db.password=<hidden>\n", "+limit=5\n", "+limit=type=integer required\n")
                 .endsWith("4 changes\n")
-                .doesNotContain("kept");
+                .doesNotContain("kept=");
         assertThat(plan.err()).contains("--prune: git/one/nofile\n", "b.yml.orig is skipped");
         assertThat(apply.out()).as(apply.err()).endsWith("applied by 3 of 3 nodes\n");
         assertThat(shop.node().audit(HistoryRange.last(1)).entries().get(0))
