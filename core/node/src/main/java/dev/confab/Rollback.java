@@ -95,7 +95,10 @@ public final class Rollback {
         return keys(namespace, ListKeys.whole(name));
     }
 
-    /** Gives those keys the places that they had, and leaves their values. Beside it, {@link #keys} places only keys that come back. */
+    /**
+     * Gives those keys the places that they had, and leaves their values. Once this is called for a namespace, {@link #keys} no longer
+     * moves the keys that it has now.
+     */
     public Rollback places(String namespace, String... keys) {
         ConfigView.requireNamespace(namespace);
         places.computeIfAbsent(namespace, any -> new TreeSet<>()).addAll(List.of(keys));
@@ -184,9 +187,8 @@ public final class Rollback {
      * Commits it. Throws as {@link #preview} does, before anything is sent.
      *
      * @return a future of {@code Committed}; of {@code Unchanged} where all was so already; of {@code Conflict} where something changed
-     *     since {@link #ifRevision}, or if keys must move and the order changes meanwhile.
-     *     It fails as those of {@link ConfigMap} do; nothing is written where what was is not allowed any
-     *     more, by limits or by rules
+     *     since {@link #ifRevision}, or if keys must move and the order changes meanwhile. It fails as those of {@link ConfigMap} do;
+     *     nothing is written if limits or rules no longer allow the past values
      */
     public CompletableFuture<Outcome> commit() {
         List<RollbackPart> all = readParts();

@@ -185,6 +185,7 @@ final class FaultyProxy implements AutoCloseable {
         }
     }
 
+    /** The sleep is the time that a piece takes on the link. */
     private void crossSlowLink() throws InterruptedException {
         slowLink.lock();
         try {

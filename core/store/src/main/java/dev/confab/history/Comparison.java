@@ -110,7 +110,8 @@ public record Comparison(
     }
 
     /**
-     * In the style of a unified diff, a line for each value and one with {@code ~} for each move and expiry, with what looks like a secret hidden: the values of keys such as
+     * In the style of a unified diff, a line for each value, and one with {@code ~} for each move and expiry.
+     * What looks like a secret is hidden: the values of keys such as
      * {@code db.password}, {@code db.pwd} or {@code credentials.github}, and passwords inside URLs and connection strings. This is a
      * guess, and other secrets are shown: name your own with {@link #toTextAlsoHiding}. Empty if nothing differs.
      */

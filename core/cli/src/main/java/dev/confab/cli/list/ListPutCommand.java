@@ -139,7 +139,7 @@ final class ListPutCommand extends WriteCommand {
         return report(cluster, cluster.write(write, List.of(namespace)));
     }
 
-    /** Returns the order to send with the write. An order cannot expire or wait; then this stores only the places of new keys, now. */
+    /** Returns the order to send with the write. For a temporary, scheduled or gradual one it stores the places of new keys instead. */
     private Optional<Map<String, List<String>>> prepareOrder(ClusterClient cluster, List<String> keys) {
         if (!cluster.keepsOrder()) {
             return Optional.empty();

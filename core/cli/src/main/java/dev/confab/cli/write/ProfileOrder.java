@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * Finds a rule of a profile behind a catch-all of the base. An import keeps the order of the file, whereas Spring Boot lists the profile's
- * document first. A catch-all is a key in brackets or a value with {@code **}.
+ * document first. A catch-all has {@code **} in its value, or in a key in brackets.
  */
 final class ProfileOrder {
 

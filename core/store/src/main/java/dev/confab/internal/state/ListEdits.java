@@ -56,10 +56,12 @@ public record ListEdits(State before, State after, String namespace) {
     private List<String> ofTemporary(Collection<String> named, Instant time, boolean isCancellation) {
         List<String> warnings = new ArrayList<>();
         temporaryLists(named).forEach((list, keys) -> {
-            List<Instant> planned = ends(before, keys);
-            List<Instant> left = ends(after, keys);
+            List<Instant> planned = expiryTimes(before, keys);
+            List<Instant> left = expiryTimes(after, keys);
             boolean endsAsPlanned = (left.size() <= 1 || planned.containsAll(left))
-                    && keys.stream().allMatch(key -> Objects.equals(last(before, key), last(after, key)));
+                    && keys.stream()
+                            .allMatch(
+                                    key -> Objects.equals(valueAfterExpiry(before, key), valueAfterExpiry(after, key)));
             if (endsAsPlanned || planned.stream().noneMatch(time::isBefore)) {
                 return;
             }
@@ -96,7 +98,7 @@ public record ListEdits(State before, State after, String namespace) {
     }
 
     /** The times at which those keys end, sorted. */
-    private List<Instant> ends(State state, List<String> keys) {
+    private List<Instant> expiryTimes(State state, List<String> keys) {
         return keys.stream()
                 .flatMap(key -> expiries(state).get(key).stream())
                 .map(entry -> Instant.ofEpochMilli(ScheduleIndex.dueOf(entry)))
@@ -106,7 +108,7 @@ public record ListEdits(State before, State after, String namespace) {
     }
 
     /** The value of the key once it is not temporary any more. */
-    private @Nullable String last(State state, String key) {
+    private @Nullable String valueAfterExpiry(State state, String key) {
         return Expiries.beneath(state, new Operation.Remove(namespace, key));
     }
 

@@ -80,7 +80,7 @@ final class ValueBean implements Updatable {
 
     /** Returns why the point keeps its old value; null if it does not. */
     private @Nullable String tryUpdate(ValuePoint point, PropertySnapshot properties) {
-        for (ConfigurationPropertyName lost : items(point, properties)) {
+        for (ConfigurationPropertyName lost : unreadableLists(point, properties)) {
             if (texts.getOrDefault(point, List.of()).contains(lost)) {
                 return String.format(Locale.ROOT, ITEMS, lost);
             }
@@ -101,13 +101,13 @@ final class ValueBean implements Updatable {
                 properties.lookupsFor(point.expression().text()).stream()
                         .filter(properties::isTextOfConfab)
                         .toList());
-        items(point, properties)
+        unreadableLists(point, properties)
                 .forEach(list -> LOG.warn(
                         "{} does not get the list for {}: {}", this, point, String.format(Locale.ROOT, ITEMS, list)));
     }
 
     /** The lists that the point's placeholders name and cannot read. */
-    private List<ConfigurationPropertyName> items(ValuePoint point, PropertySnapshot properties) {
+    private List<ConfigurationPropertyName> unreadableLists(ValuePoint point, PropertySnapshot properties) {
         return properties.lookupsFor(point.expression().text()).stream()
                 .filter(list -> properties.isItemsOfConfab(list) && !isOverwritten(point, properties))
                 .toList();
