@@ -114,7 +114,7 @@ final class PreviewRuleTest {
                     values.compute(change.key(), (key, old) -> change.after().orElse(null)));
             List<String> keys = new ArrayList<>(values.keySet());
             if (Collections.disjoint(keys, before.values().keySet())) {
-                keys.sort(Comparator.comparing(List.copyOf(result.values().keySet())::indexOf));
+                keys.sort(Comparator.comparingInt(List.copyOf(result.values().keySet())::indexOf));
             } else if (moves.isEmpty() && !before.values().keySet().containsAll(keys)) {
                 Collections.sort(keys);
             }
