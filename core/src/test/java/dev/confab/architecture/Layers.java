@@ -1,6 +1,7 @@
 package dev.confab.architecture;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +65,19 @@ public final class Layers {
     private static final Map<String, Set<String>> PROGRAMS = Map.of(
             "dev.confab.cli",
             Set.of("api", "backup", "directory", "http", "json", "options", "text", "write"),
+            "dev.confab.cli.agent",
+            Set.of(
+                    "disk",
+                    "format",
+                    "json",
+                    "local",
+                    "node",
+                    "options",
+                    "replica",
+                    "schema",
+                    "settings",
+                    "state",
+                    "text"),
             "dev.confab.examples",
             Set.of(),
             "dev.confab.benchmarks",
@@ -198,7 +212,7 @@ public final class Layers {
     private static Optional<String> program(String name) {
         return PROGRAMS.keySet().stream()
                 .filter(program -> name.equals(program) || name.startsWith(program + "."))
-                .findFirst();
+                .max(Comparator.comparingInt(String::length));
     }
 
     /** Returns the place of an internal package in {@link #INTERNAL}, or -1. */

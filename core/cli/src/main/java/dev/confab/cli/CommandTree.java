@@ -4,6 +4,7 @@ import dev.confab.cli.access.AccessCommand;
 import dev.confab.cli.access.LimitsCommand;
 import dev.confab.cli.access.QuotaCommand;
 import dev.confab.cli.access.TenantCommand;
+import dev.confab.cli.agent.AgentCommand;
 import dev.confab.cli.git.ApplyCommand;
 import dev.confab.cli.git.ExportCommand;
 import dev.confab.cli.git.PlanCommand;
@@ -91,6 +92,7 @@ final class CommandTree {
         commands.put("seal", SealCommand::new);
         commands.put("sealing", SealingCommand::new);
         commands.put("node", NodeCommand::new);
+        commands.put("agent", AgentCommand::new);
         commands.put("status", StatusCommand::new);
         commands.put("limits", LimitsCommand::new);
         commands.put("promote", PromoteCommand::new);

@@ -3,13 +3,13 @@ package dev.confab.cli;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster did not let the command in; nothing was done. */
-final class NotJoinedException extends RuntimeException {
+public final class NotJoinedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
     private final boolean hasHeardOfCopy;
 
-    NotJoinedException(String message, Throwable cause) {
+    public NotJoinedException(String message, Throwable cause) {
         this(message, cause, false);
     }
 

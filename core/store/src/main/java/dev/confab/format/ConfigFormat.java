@@ -57,7 +57,7 @@ public enum ConfigFormat {
 
         @Override
         String write(Map<String, String> map) {
-            return YamlWriter.write(Unflattener.nest(map));
+            return YamlWriter.write(Unflattener.nest(map).toMap());
         }
     },
 

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The options of a node, from the flags, the environment and the file of a command. Confined to one thread. */
 public final class CommandOptions implements OptionSource {
@@ -33,7 +34,7 @@ public final class CommandOptions implements OptionSource {
     }
 
     /** The keys of the file and the variables that nobody has asked for, such as a mistyped one. */
-    List<String> unread() {
+    public List<String> unread() {
         return Stream.concat(keys(settings.file(), OptionTable.PREFIX), keys(settings.environment(), "CONFAB_"))
                 .filter(key -> {
                     String name = ConnectionSettings.folded(key);
@@ -100,7 +101,9 @@ public final class CommandOptions implements OptionSource {
 
     @Override
     public String spelling(String name) {
-        return settings.findSaid(name).isPresent() ? "--" + name.replace('.', '-') : OptionTable.PREFIX + name;
+        return settings.findSaid(name).isPresent()
+                ? "--" + name.replace("agent.files.", "").replace('.', '-')
+                : OptionTable.PREFIX + name;
     }
 
     /** A file that cannot be read has its own exit code. */
@@ -116,10 +119,18 @@ public final class CommandOptions implements OptionSource {
         if (isGiven) {
             groups.put(
                     name,
-                    type.cast(shape.create((part, component) ->
-                            text(OptionSource.part(name, part)).orElse(null))));
+                    type.cast(shape.create(
+                            (part, component) -> part(OptionSource.part(name, part), component.getType()))));
         }
         return isGiven;
+    }
+
+    private @Nullable Object part(String name, Class<?> type) {
+        if (type == boolean.class) {
+            return made(name, () -> find(name, Boolean.class)).orElse(false);
+        }
+        return made(name, () -> type == List.class ? findList(name) : find(name, type))
+                .orElse(null);
     }
 
     private static Stream<String> keys(Map<String, String> source, String prefix) {

@@ -3,14 +3,10 @@ package dev.confab.cli.node;
 import dev.confab.Confab;
 import dev.confab.Status;
 import dev.confab.cli.ConnectionSettings;
-import dev.confab.cli.ExitCode;
 import dev.confab.cli.ProgramCommand;
 import dev.confab.cli.Report;
-import dev.confab.cli.Termination;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.options.ApiProperties;
-import dev.confab.internal.text.Log;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -35,11 +31,6 @@ public final class NodeCommand extends ProgramCommand {
 
     private static final String CONSOLE = "127.0.0.1:7602";
     private static final String API = ApiProperties.PREFIX;
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
-    private static final Duration READY_CHECK_INTERVAL = Duration.ofMillis(100);
-
-    /** Longer than any {@code --close-within}, which is the limit that counts. */
-    private static final Duration CLOSE_MAX = Duration.ofMinutes(11);
 
     @Option(names = "--node", paramLabel = "NAME", description = "Its name; with --founders the host name by default.")
     private @Nullable String node;
@@ -96,23 +87,19 @@ public final class NodeCommand extends ProgramCommand {
     private @Nullable String tokensKeys;
 
     @Override
-    @SuppressWarnings("try") // the termination only has to be open
     public Integer call() {
-        System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "info"); // before the first logger
-        ConnectionSettings given = given();
-        // The JVM would end with 143, which supervisors take for a failure.
-        try (Termination termination =
-                        new Termination(CLOSE_MAX, () -> Runtime.getRuntime().halt(ExitCode.DONE));
-                TrialToken token = hasConsole ? TrialToken.ifNeeded(given, program()::warn) : null) {
-            NodeSettings settings = new NodeSettings(token == null ? given : given.with(token.said()), labels);
-            settings.ignored().forEach(key -> program().warn("confab node does not use " + key));
-            try (Confab confab = Confab.start(settings.options())) {
-                serve(confab, settings, consoleLink(given, token));
+        return NodeRunner.untilSignal(() -> {
+            ConnectionSettings given = given();
+            try (TrialToken token = hasConsole ? TrialToken.ifNeeded(given, program()::warn) : null) {
+                NodeSettings settings = new NodeSettings(token == null ? given : given.with(token.said()), labels);
+                settings.ignored().forEach(key -> program().warn("confab node does not use " + key));
+                Optional<String> console = consoleLink(given, token);
+                try (Confab confab = Confab.start(settings.options())) {
+                    return NodeRunner.serve(
+                            confab, program(), status -> program().print(ready(status, settings, console)));
+                }
             }
-        } catch (InterruptedException e) {
-            return ExitCode.DONE; // asked to stop, and closed
-        }
-        return ExitCode.REFUSED;
+        });
     }
 
     public NodeSettings settings() {
@@ -150,32 +137,6 @@ public final class NodeCommand extends ProgramCommand {
                 .with("tokens.issuer", tokensIssuer)
                 .with("tokens.audience", tokensAudience)
                 .with("tokens.keys", tokensKeys);
-    }
-
-    /** Returns if the node has failed for good. No application is there to show its problems, so they are logged; they have no listener, so it polls. */
-    private void serve(Confab confab, NodeSettings settings, Optional<String> console) throws InterruptedException {
-        Log log = Log.of(NodeCommand.class);
-        boolean wasReady = false;
-        Optional<String> logged = Optional.empty();
-        Status status = confab.status();
-        for (; !status.hasFailed(); status = confab.status()) {
-            if (status.isReady() && !wasReady) {
-                wasReady = true;
-                program().print(ready(status, settings, console));
-            }
-            if (status.problem().isPresent() != logged.isPresent()) { // its text may change every second
-                logged = status.problem();
-                if (logged.isPresent()) {
-                    log.warn("[{}] problem: {}", status.node(), logged.get());
-                } else {
-                    log.info("[{}] problem resolved", status.node());
-                }
-            }
-            Thread.sleep((wasReady ? CHECK_INTERVAL : READY_CHECK_INTERVAL).toMillis());
-        }
-        program()
-                .complain("node " + status.node() + " cannot go on: "
-                        + status.problem().orElse("see its log"));
     }
 
     private static Report ready(Status status, NodeSettings settings, Optional<String> console) {

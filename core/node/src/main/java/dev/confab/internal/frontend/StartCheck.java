@@ -35,7 +35,7 @@ public final class StartCheck {
         if (!isOver && node.isReady() && (isLive() || hasWaitedLongEnough())) {
             isOver = true;
         }
-        return isOver && node.reads().beans().isStarted();
+        return isOver && node.reads().beans().isReady();
     }
 
     public String waitsFor() {

@@ -22,17 +22,30 @@ public interface BeanContainer {
     /** False until the application has started, and for good if its start fails. */
     boolean isStarted();
 
-    /** Whether the application wants requests now. Unlike its start, this may change in both directions. */
-    boolean isAcceptingTraffic();
+    /** Whether {@code /ready} may pass. An agent that waits for a key has started, but has written no file. */
+    default boolean isReady() {
+        return isStarted();
+    }
 
-    /** Whether a bean is still taking a change that listeners were notified of. */
-    boolean isUpdating();
+    /** Whether the application wants requests now. Unlike its start, this may change in both directions. */
+    default boolean isAcceptingTraffic() {
+        return isReady();
+    }
+
+    /** Whether a bean is still taking a change that listeners were notified of. Never if updates run inside listeners. */
+    default boolean isUpdating() {
+        return false;
+    }
 
     /** Returns a future that completes when the updates that have begun are over. One that takes too long counts as rejected. */
-    CompletableFuture<Void> updated();
+    default CompletableFuture<Void> updated() {
+        return CompletableFuture.completedFuture(null);
+    }
 
     /** Returns a test of whether a change of a key in that namespace reaches a bean, now or at the next start. */
     Predicate<String> binds(String namespace);
 
-    List<PendingRestart> pendingRestarts();
+    default List<PendingRestart> pendingRestarts() {
+        return List.of();
+    }
 }

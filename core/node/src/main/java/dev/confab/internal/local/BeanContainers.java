@@ -30,6 +30,11 @@ public final class BeanContainers implements BeanContainer {
     }
 
     @Override
+    public boolean isReady() {
+        return !isExpected && containers.stream().allMatch(BeanContainer::isReady);
+    }
+
+    @Override
     public boolean isAcceptingTraffic() {
         return !isExpected && containers.stream().allMatch(BeanContainer::isAcceptingTraffic);
     }

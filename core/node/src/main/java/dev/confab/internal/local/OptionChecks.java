@@ -95,6 +95,10 @@ public final class OptionChecks {
         Address reached = options.advertise() == null ? options.listen() : options.advertise();
         boolean isVoter =
                 reached != null && options.seeds().stream().anyMatch(seed -> seed.means(options.node(), reached));
+        if (isVoter && options.nodeMetadata().isAgent()) {
+            throw new IllegalArgumentException("an agent never votes, but " + options.node() + " at " + reached
+                    + " is one of the seeds " + options.seeds() + "; give it another name and address");
+        }
         if (isVoter && options.seeds().size() > 1 && options.dataDirectory() == null) {
             throw OptionMessage.illegalArgument(
                     "node " + options.node() + " is one of the seeds " + options.seeds()

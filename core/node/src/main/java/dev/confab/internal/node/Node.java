@@ -111,7 +111,8 @@ public final class Node implements AutoCloseable {
         this.network = new Networking(options, local, threads, random, voting::join);
         transport.complete(network.transport);
         this.readiness = network.readiness;
-        this.context = network.context(clock, threads, local, !isObserver);
+        this.context = network.context(
+                clock, threads, local, !isObserver && !options.nodeMetadata().isAgent());
         this.rollouts = new NodeRollouts(
                 context, reads, network.survey, () -> voting.join().isVoting(), System::nanoTime);
         this.writing = new Writing(context, reads, random, this::allShown);

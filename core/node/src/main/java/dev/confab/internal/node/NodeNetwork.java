@@ -45,7 +45,7 @@ final class NodeNetwork {
             NodeOptions options, LocalState local, Supervisor supervisor, Function<Hello, Optional<String>> admission) {
         TransportOptions.Builder builder = TransportOptions.builder(options.cluster(), options.node())
                 .incarnation(local.identity().incarnation())
-                .peerIdentity(() -> peerIdentity(local))
+                .peerIdentity(() -> options.nodeMetadata().isAgent() ? withoutDisk(local) : peerIdentity(local))
                 .supervisor(supervisor)
                 .supportedRules(Rules.NEWEST)
                 .subjectRules(SubjectRules::of)
@@ -69,6 +69,11 @@ final class NodeNetwork {
         PeerIdentity bound = local.clusterBinding().peerIdentity();
         DataDirectory directory = local.directory();
         return directory == null ? bound : new PeerIdentity(directory.identity().nonce(), bound.clusterId());
+    }
+
+    /** A leader of any release offers no vote to a node that names no disk. */
+    private static PeerIdentity withoutDisk(LocalState local) {
+        return new PeerIdentity(0, local.clusterBinding().peerIdentity().clusterId());
     }
 
     private static void protect(TransportOptions.Builder builder, TransportSecurity protection) {
@@ -139,6 +144,8 @@ final class NodeNetwork {
                 .orElseGet(() -> options.discovery() == null
                         ? Formation.begin(founder, options.seeds(), random, Formation.PROBE_INTERVAL_NANOS)
                         : Formation.seek(founder, options.seeds(), random, Formation.PROBE_INTERVAL_NANOS));
-        return options.nodeMetadata().isApplication() ? formation : formation.asVisitor();
+        return options.nodeMetadata().isApplication() && !options.nodeMetadata().isAgent()
+                ? formation
+                : formation.asVisitor();
     }
 }

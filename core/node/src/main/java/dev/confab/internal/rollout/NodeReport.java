@@ -14,7 +14,7 @@ import java.util.Optional;
  * What a node says about the open rollouts when it is asked. Immutable.
  *
  * @param start differs with each start of the node
- * @param canVote whether it has a data directory
+ * @param canVote whether it has a data directory, and is no agent
  * @param hasCheck whether its application has registered a check
  * @param keyPrefixes the prefixes for which it has a private key
  */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The parts of a node that voting builds on. Immutable.
  *
  * @param directory null on a node that keeps nothing
- * @param mayVote false on a node that only looks around
+ * @param mayVote false on a node that only looks around, and on an agent
  */
 public record NodeContext(
         NodeOptions options,
@@ -31,6 +31,11 @@ public record NodeContext(
         PeerProgress peerProgress,
         Readiness readiness,
         boolean mayVote) {
+
+    /** Whether a leader may count on this node for a vote. */
+    public boolean canVote() {
+        return directory != null && mayVote;
+    }
 
     /** The epoch in which this node's own files vote. */
     long epochOfVoters() {

@@ -241,6 +241,9 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         if (objection.isPresent()) {
             return objection;
         }
+        if (context.options().nodeMetadata().isAgent()) {
+            return Optional.of("it is an agent, and never votes");
+        }
         DataDirectory directory = context.directory();
         if (directory == null) {
             return Optional.of(ReleasedText.NO_DIRECTORY.text() + ", so it could not remember what it agreed to");

@@ -145,7 +145,7 @@ public final class VoterProtocol implements Steppable {
         transport.onRequest(VOTERS, (from, payload) -> onLoop(() -> tellVoters(payload)));
         transport.onRequest(INVITE, (from, payload) -> onLoop(() -> invited(payload, 0)));
         transport.onRequest(INVITE_WITH_EPOCH_ID, (from, payload) -> onLoop(() -> invited(payload, Long.BYTES)));
-        byte hasDirectory = (byte) (context.directory() == null ? 0 : 1);
+        byte hasDirectory = (byte) (context.canVote() ? 1 : 0);
         transport.onRequest(DIRECTORY, (from, question) -> {
             if (question.length > 0) {
                 backupSurvey.expectBackups();

@@ -1,6 +1,7 @@
 package dev.confab.internal.format;
 
 import dev.confab.internal.text.Escapes;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -8,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Writes a tree as block YAML. Values are always quoted: then no reader, of YAML 1.1 or 1.2, takes {@code no} for false or
+ * Writes block YAML. Texts are always quoted: then no reader, of YAML 1.1 or 1.2, takes {@code no} for false or
  * {@code 010} for eight. Confined to one thread.
  */
 public final class YamlWriter {
@@ -24,39 +25,40 @@ public final class YamlWriter {
 
     private YamlWriter() {}
 
-    public static String write(Mapping mapping) {
-        if (mapping.entries().isEmpty()) {
+    /** Takes maps, lists, texts, booleans and {@link BigDecimal}s. */
+    public static String write(Map<String, ?> map) {
+        if (map.isEmpty()) {
             return "{}\n";
         }
         YamlWriter writer = new YamlWriter();
-        writer.appendMapping(mapping.entries(), "");
+        writer.appendMap(map, "");
         return writer.out.toString();
     }
 
-    private void appendMapping(Map<String, Tree> entries, String indent) {
-        entries.forEach((name, tree) -> {
+    private void appendMap(Map<?, ?> map, String indent) {
+        map.forEach((name, value) -> {
             out.append(indent);
-            appendKey(name, indent);
-            appendBelow(tree, indent);
+            appendKey(String.valueOf(name), indent);
+            appendBelow(value, indent + "  ");
         });
     }
 
-    private void appendSequence(List<Tree> elements, String indent) {
-        for (Tree element : elements) {
-            out.append(indent).append('-');
-            appendBelow(element, indent);
-        }
-    }
-
-    private void appendBelow(Tree tree, String indent) {
-        if (tree instanceof Scalar scalar) {
-            out.append(' ').append(Escapes.json(scalar.text())).append('\n');
-        } else if (tree instanceof Sequence sequence) {
+    private void appendBelow(Object value, String indent) {
+        if (value instanceof Map<?, ?> map) {
             out.append('\n');
-            appendSequence(sequence.elements(), indent + "  ");
-        } else if (tree instanceof Mapping mapping) {
-            out.append('\n');
-            appendMapping(mapping.entries(), indent + "  ");
+            appendMap(map, indent);
+        } else if (value instanceof List<?> list) {
+            out.append(list.isEmpty() ? " []\n" : "\n");
+            for (Object item : list) {
+                out.append(indent).append('-');
+                appendBelow(item, indent + "  ");
+            }
+        } else if (value instanceof String text) {
+            out.append(' ').append(Escapes.json(text)).append('\n');
+        } else {
+            out.append(' ')
+                    .append(value instanceof BigDecimal number ? number.toPlainString() : value)
+                    .append('\n');
         }
     }
 

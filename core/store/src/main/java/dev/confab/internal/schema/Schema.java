@@ -161,7 +161,7 @@ public final class Schema {
     }
 
     /** The rules that cover that key: those about one key, then the patterns. */
-    List<KeyRule> rulesFor(String key, Spellings spellings) {
+    public List<KeyRule> rulesFor(String key, Spellings spellings) {
         String words = Spellings.foldedWords(key);
         List<KeyRule> found = new ArrayList<>();
         for (List<KeyRule> some : List.of(byFolded.getOrDefault(Spellings.dotted(words), List.of()), patterns)) {

@@ -4,6 +4,7 @@ import dev.confab.internal.replica.CandidateFaults;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.KeyGroups;
+import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.settings.Rejection;
 import java.util.Collection;
@@ -24,6 +25,9 @@ public final class BeanRejections {
     /** How many keys are blamed for one failure: if its cause is unknown, each key of a large import is a suspect. */
     static final int KEYS_MAX = 20;
 
+    /** Among the keys that a failure holds back, this stands for their order. */
+    public static final String ORDER = "";
+
     private static final int LISTED_CHARS_MAX = 150;
 
     private final Rejections rejections;
@@ -40,7 +44,14 @@ public final class BeanRejections {
     public record Failure(String bean, Set<String> causes, Set<String> heldBack, String reason) {}
 
     /** @param heldBack in uniform spelling */
-    private record Rejected(List<String> namespaces, List<Rejection> rejections, Set<String> heldBack) {}
+    private record Rejected(List<String> namespaces, List<Rejection> rejections, Set<String> heldBack) {
+        boolean holdsBack(Change change) {
+            return namespaces.contains(change.namespace())
+                    ? heldBack.contains(KeyGroups.uniform(change.key()))
+                    : heldBack.contains(ORDER)
+                            && namespaces.stream().map(SystemNamespaces::order).anyMatch(change.namespace()::equals);
+        }
+    }
 
     BeanRejections(Rejections rejections, Supplier<CandidateFaults> faults) {
         this.rejections = rejections;
@@ -103,9 +114,7 @@ public final class BeanRejections {
     /** The first rejection that keeps a bean from applying that revision. */
     public Optional<Rejection> of(long revision, List<Change> changes) {
         return flatten(all().filter(one -> one.rejections().stream().anyMatch(each -> each.revision() == revision)
-                        || changes.stream()
-                                .anyMatch(change -> one.namespaces().contains(change.namespace())
-                                        && one.heldBack().contains(KeyGroups.uniform(change.key())))))
+                        || changes.stream().anyMatch(one::holdsBack)))
                 .findFirst();
     }
 

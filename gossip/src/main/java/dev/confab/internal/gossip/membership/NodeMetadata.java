@@ -53,6 +53,11 @@ public record NodeMetadata(SortedMap<String, String> labels, boolean isEphemeral
         return !"confab-cli".equals(labels.get("program"));
     }
 
+    /** Whether the node is {@code confab agent}, which never founds or votes. With {@code --once} it is labelled as a command. */
+    public boolean isAgent() {
+        return isApplication() ? "confab-agent".equals(labels.get("program")) : labels.containsKey("agent");
+    }
+
     /** The label {@code region}; empty if the node has none. */
     public String region() {
         return labels.getOrDefault("region", "");

@@ -1,0 +1,79 @@
+package dev.confab.cli.agent;
+
+import dev.confab.ConfabOptions;
+import dev.confab.cli.Connection;
+import dev.confab.cli.ConnectionSettings;
+import dev.confab.cli.node.CommandOptions;
+import dev.confab.gossip.wire.Address;
+import dev.confab.internal.local.LocalAddresses;
+import dev.confab.internal.options.OptionTable;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The options of {@code confab agent}, checked. Used once. */
+final class AgentSettings {
+    static final String FILES = "agent.files";
+
+    private static final int NAME_CHARS_MAX = 64;
+
+    private final CommandOptions source;
+    private final ConfabOptions.Builder options = ConfabOptions.builder();
+    private final String namespace;
+    private final List<ManagedFile> files;
+
+    /** @throws IllegalArgumentException if an option is missing, or a value is not one that its option takes */
+    AgentSettings(ConnectionSettings settings, Map<String, String> labels, boolean isOnce) {
+        this.source = new CommandOptions(settings);
+        this.namespace = source.text("namespace")
+                .orElseThrow(() -> new IllegalArgumentException("an agent needs a NAMESPACE, or confab.namespace"));
+        this.files = source.groups(FILES, FileOptions.class).values().stream()
+                .map(ManagedFile::new)
+                .toList();
+        if (files.isEmpty()
+                || files.stream().map(ManagedFile::toString).distinct().count() < files.size()) {
+            throw new IllegalArgumentException("an agent needs --to FILE or confab.agent.files, and each file once");
+        }
+        List<Address> others = Stream.concat(settings.findAll("seeds").stream(), source.text("discovery").stream())
+                .map(seed -> Address.parse(seed.substring(seed.indexOf('=') + 1)))
+                .toList();
+        if (others.isEmpty() || source.text("founders").isPresent()) {
+            throw new IllegalArgumentException(
+                    "an agent founds no cluster: give it --seeds or --discovery, and leave out confab.founders");
+        }
+        options.node(defaultName(isOnce && source.text("data-directory").isEmpty()))
+                .listen(new Address(LocalAddresses.towards(others).orElse("127.0.0.1"), 0).toString())
+                .label("application", namespace.substring(namespace.lastIndexOf('/') + 1));
+        OptionTable.read(source, options, true);
+        labels.forEach(options::label);
+        // Leaders of all releases leave a command out of rollouts. See NodeMetadata.isAgent.
+        options.label(Connection.LABEL, isOnce ? "confab-cli" : "confab-agent");
+        if (isOnce) {
+            options.label("agent", "once");
+        }
+    }
+
+    /** The same at each start, as a data directory demands, unless the process may run beside the agent that stays. */
+    private String defaultName(boolean isTemporary) {
+        String name = ("agent-" + namespace + "-" + LocalAddresses.hostName().orElse("host")
+                        + (isTemporary ? "-" + ProcessHandle.current().pid() : ""))
+                .replaceAll("[^A-Za-z0-9._-]", "-");
+        return name.substring(Math.max(0, name.length() - NAME_CHARS_MAX));
+    }
+
+    ConfabOptions options() {
+        return options.build();
+    }
+
+    String namespace() {
+        return namespace;
+    }
+
+    List<ManagedFile> files() {
+        return files;
+    }
+
+    List<String> ignored() {
+        return source.unread();
+    }
+}

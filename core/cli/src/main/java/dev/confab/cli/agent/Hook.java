@@ -1,0 +1,45 @@
+package dev.confab.cli.agent;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A check or a reload: a line for the shell, from the local options. Its output may quote secrets, so it goes to the agent's own output and
+ * nowhere else. Immutable.
+ */
+record Hook(String name, String line, Duration timeout) {
+
+    /** @throws Refusal unless the command ends with 0 in time */
+    void run(Path file) throws IOException, InterruptedException {
+        ProcessBuilder shell = new ProcessBuilder(
+                        File.separatorChar == '\\' ? List.of("cmd", "/c", line) : List.of("/bin/sh", "-c", line))
+                .redirectOutput(Redirect.INHERIT)
+                .redirectError(Redirect.INHERIT);
+        shell.environment().put("CONFAB_FILE", file.toString());
+        Process process = shell.start();
+        try {
+            process.getOutputStream().close();
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new Refusal(
+                        null,
+                        "its " + name + " was ended after " + timeout.toMillis()
+                                + " ms; if it needs longer, raise --command-timeout");
+            } else if (process.exitValue() != 0) {
+                throw new Refusal(
+                        null,
+                        "its " + name + " ended with " + process.exitValue() + "; the agent's log has the output");
+            }
+        } finally {
+            if (process.isAlive()) {
+                List<ProcessHandle> children = process.descendants().toList();
+                process.destroyForcibly(); // first, or the shell would go on with its next command
+                children.forEach(ProcessHandle::destroyForcibly);
+            }
+        }
+    }
+}
