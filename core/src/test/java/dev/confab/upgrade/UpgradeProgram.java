@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * only what the API had at commit 0030dca, so the same class runs with those jars.
  */
 final class UpgradeProgram {
+    /** How the names of nodes begin that replace a dead voter after two seconds. */
+    static final String IMPATIENT = "impatient-";
 
     /** More than one segment of a voter's log, and more than a node keeps of recent commits: newcomers need snapshots. */
     private static final int LARGE_VALUES = 10;
@@ -87,6 +89,9 @@ final class UpgradeProgram {
                 .seeds(arguments[2].split(","))
                 .dataDirectory(Path.of(arguments[3]))
                 .writeDeadline(Duration.ofSeconds(30));
+        if (arguments[0].startsWith(IMPATIENT)) {
+            options.voterPatience(Duration.ofSeconds(2));
+        }
         if (arguments.length > 4) {
             options.tls(Tls.pem(Path.of(arguments[4]), Path.of(arguments[5]), Path.of(arguments[6])));
         } else {

@@ -159,6 +159,19 @@ final class ManifestsTest {
     }
 
     @Test
+    void shouldStartNginxAfterItsAgentHasWrittenTheFile() {
+        Manifest edge = Manifest.read("agent.yaml");
+        Container agent = edge.pod().getSpec().getInitContainers().get(0);
+
+        assertRestricted(edge);
+        assertThat(agent.getRestartPolicy()).isEqualTo("Always");
+        assertThat(agent.getStartupProbe().getHttpGet().getPath()).isEqualTo("/ready");
+        assertThat(agent.getVolumeMounts()).containsAll(container(edge).getVolumeMounts());
+        assertThat(edge.pod().getMetadata().getLabels())
+                .containsAllEntriesOf(DEPLOYMENT.first(Service.class).getSpec().getSelector());
+    }
+
+    @Test
     void shouldKeepTheBackupsWhenTheDeploymentsFileIsDeleted() {
         assertThat(Manifest.parse(Manifest.text("deployment.yaml")).all(PersistentVolumeClaim.class))
                 .isEmpty();

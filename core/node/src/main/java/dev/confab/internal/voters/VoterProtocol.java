@@ -422,7 +422,9 @@ public final class VoterProtocol implements Steppable {
 
         @Override
         public CompletableFuture<?> connectAll(Duration atMost) {
-            return CompletableFuture.allOf(peers().stream()
+            return CompletableFuture.allOf(gossip.voterCandidates().stream()
+                    .filter(member -> !member.nodeMetadata().isAgent())
+                    .map(Member::id)
                     .filter(peer -> !peerProgress.disks().containsKey(peer))
                     .limit(CONNECTIONS_MAX)
                     .map(peer -> request(peer, DIRECTORY, directoryQuestion(), atMost))

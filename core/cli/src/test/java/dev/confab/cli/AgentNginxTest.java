@@ -1,0 +1,154 @@
+package dev.confab.cli;
+
+import static dev.confab.cli.ShopCluster.PATIENCE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.confab.fixtures.FreePorts;
+import dev.confab.fixtures.Programs;
+import dev.confab.rollout.RolloutPhase;
+import dev.confab.rollout.Step;
+import dev.confab.testing.Sleep;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three agents keep the configuration of three real nginx. */
+@Tag("system")
+final class AgentNginxTest {
+    private static final String EDGE = "prod/acme/edge";
+
+    @RegisterExtension
+    static final ShopCluster shop = ShopCluster.ofOne();
+
+    private final List<Integer> ports = FreePorts.ports(3);
+    private final List<Process> servers = new ArrayList<>();
+    private final List<RunningAgent> agents = new ArrayList<>();
+    private final Set<String> answers = ConcurrentHashMap.newKeySet();
+    private volatile boolean isOver;
+
+    @TempDir
+    private Path home;
+
+    @AfterEach
+    void stop() {
+        isOver = true;
+        servers.forEach(Process::destroy);
+        agents.forEach(RunningAgent::close);
+        servers.forEach(server -> server.onExit().join());
+    }
+
+    @Test
+    void shouldAbortABadConfigurationAndPromoteAGoodOneWhileNoRequestFails() throws IOException {
+        // given
+        Programs.assumeRuns("nginx", "-v");
+        shop.map(EDGE)
+                .put("nginx.conf", configuration("return 200 'one ${host}';"))
+                .join();
+        for (int port : ports) {
+            start(port);
+        }
+        await().atMost(PATIENCE)
+                .until(() -> ports.stream().allMatch(port -> ask(port).equals("one edge")));
+        await().atMost(PATIENCE)
+                .until(() -> shop.run("put", EDGE, "a", "1", "--wait").out().contains("4 of 4 nodes"));
+        CompletableFuture<Void> load = CompletableFuture.runAsync(this::load, task -> new Thread(task).start());
+
+        // when
+        RolloutPhase bad = rollOut("retrun 200 'typo';");
+        RolloutPhase good = rollOut("return 200 'two ${host}';");
+
+        // then
+        assertThat(List.of(bad, good)).containsExactly(RolloutPhase.ABORTED, RolloutPhase.PROMOTED);
+        await().atMost(PATIENCE)
+                .until(() -> ports.stream().allMatch(port -> ask(port).equals("two edge")));
+        isOver = true;
+        load.join();
+        assertThat(answers).containsExactlyInAnyOrder("one edge", "two edge");
+        assertThat(ports)
+                .filteredOn(port -> Files.exists(home.resolve(port + "/refused")))
+                .hasSize(1);
+    }
+
+    /** As in a pod: an agent writes the file once, and then the server and its sidecar start. */
+    private void start(int port) throws IOException {
+        Path directory = Files.createDirectory(home.resolve(String.valueOf(port)));
+        Files.writeString(directory.resolve("listen.conf"), "listen 127.0.0.1:" + port + ";");
+        String file = directory.resolve("nginx.conf").toString();
+        String nginx = "nginx -q -e stderr -p " + directory + " -c ";
+        assertThat(shop.run("agent", EDGE, "--key=nginx.conf", "--to=" + file, "--once")
+                        .exitCode())
+                .isZero();
+        servers.add(new ProcessBuilder((nginx + file).split(" ", -1))
+                .redirectError(directory.resolve("log").toFile())
+                .start());
+        agents.add(RunningAgent.start(
+                shop,
+                EDGE,
+                "--node=edge-" + port,
+                "--key=nginx.conf",
+                "--to=" + file,
+                "--check=" + nginx + "\"$CONFAB_FILE\" -t || ! touch " + directory + "/refused",
+                "--reload=" + nginx + file + " -s reload"));
+    }
+
+    private static String configuration(String answer) {
+        return """
+                daemon off;
+                pid nginx.pid;
+                events {}
+                http {
+                  access_log off;
+                  client_body_temp_path body; proxy_temp_path proxy; fastcgi_temp_path fastcgi;
+                  uwsgi_temp_path uwsgi; scgi_temp_path scgi;
+                  server { include listen.conf; ANSWER }
+                }
+                """.replace("ANSWER", answer);
+    }
+
+    private static RolloutPhase rollOut(String answer) {
+        String id = shop.node()
+                .rollout()
+                .put(EDGE, "nginx.conf", configuration(answer))
+                .steps(Step.nodes(1), Step.nodes(3))
+                .observe(Duration.ofSeconds(2))
+                .start()
+                .join();
+        return await().atMost(PATIENCE)
+                .until(
+                        () -> shop.node().rollout(id).status().phase(),
+                        phase -> phase == RolloutPhase.ABORTED || phase == RolloutPhase.PROMOTED);
+    }
+
+    private void load() {
+        while (!isOver) {
+            ports.forEach(port -> answers.add(ask(port)));
+            Sleep.atLeast(Duration.ofMillis(5));
+        }
+    }
+
+    /** Without the retry of an HTTP client, which would hide a failure. */
+    private static String ask(int port) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout((int) PATIENCE.toMillis());
+            socket.getOutputStream().write("GET / HTTP/1.0\r\nHost: edge\r\n\r\n".getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8).replaceFirst("(?s).*\r\n\r\n", "");
+        } catch (IOException e) {
+            return e.toString();
+        }
+    }
+}

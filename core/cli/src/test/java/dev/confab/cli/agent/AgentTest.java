@@ -1,0 +1,230 @@
+package dev.confab.cli.agent;
+
+import static dev.confab.cli.agent.AgentBench.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
+import dev.confab.testing.TestSealKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How an agent replaces a file, and what it does when that fails. The program is a log of what it has loaded. */
+@DisabledOnOs(OS.WINDOWS)
+final class AgentTest {
+    private static final String TO = "to=~/conf";
+    private static final String KEY = "key=conf";
+    private static final String RELOAD = "reload=echo $(cat ~/conf) >> ~/loaded && ! grep -q crash ~/conf";
+    private static final TestSealKey SEAL = TestSealKey.generate();
+
+    @TempDir
+    private Path home;
+
+    private AgentBench bench;
+
+    @BeforeEach
+    void start() {
+        ConfabOptions options = ConfabOptions.builder()
+                .listen("127.0.0.1:0")
+                .unseal("prod/acme", SEAL.key())
+                .build();
+        bench = new AgentBench(Confab.start(options).awaitReady(PATIENCE), home);
+        bench.confab.sealing("prod/acme").to(SEAL.publicKey()).join();
+        bench.confab.map("prod").put("conf", "first").join();
+    }
+
+    @AfterEach
+    void close() {
+        bench.close();
+    }
+
+    @Test
+    void shouldKeepTheOldFileIfTheCheckFailsAndTellNobodyItsOutput() throws IOException {
+        bench.follow(TO, KEY, RELOAD, "check=! grep bad \"$CONFAB_FILE\" >&2");
+
+        assertThat(bench.put("conf", "bad hunter2"))
+                .contains("its check ended with 1")
+                .doesNotContain("hunter2");
+        assertThat(bench.read("conf")).isEqualTo("first");
+        assertThat(bench.put("other", "1")).isEmpty();
+        assertThat(bench.put("conf", "second")).isEmpty();
+
+        assertThat(bench.read("loaded")).isEqualTo("first\nsecond\n");
+        assertThat(bench.rejected()).isEmpty();
+        assertThat(names()).containsExactlyInAnyOrder("conf", "loaded");
+    }
+
+    @Test
+    void shouldPutTheOldFileBackAndLoadItIfTheReloadFails() {
+        bench.follow(TO, KEY, RELOAD);
+
+        assertThat(bench.put("conf", "crash")).contains("its reload ended with 1");
+
+        assertThat(bench.put("conf", "first")).isEmpty();
+        assertThat(bench.read("conf")).isEqualTo("first");
+        assertThat(bench.read("loaded")).startsWith("first\ncrash\nfirst\n").endsWith("first\n");
+    }
+
+    @Test
+    void shouldKeepAFirstFileAndReloadItOnceTheProgramRuns() throws IOException {
+        Agent agent = bench.follow(TO, KEY, "reload=test -e ~/running");
+        assertThat(bench.rejected()).isNotEmpty();
+        assertThat(bench.read("conf")).isEqualTo("first");
+        assertThat(agent.isReady()).isTrue();
+
+        Files.createFile(home.resolve("running"));
+
+        await().atMost(PATIENCE).until(() -> bench.rejected().isEmpty());
+    }
+
+    @Test
+    void shouldEndACommandThatHangsWithItsChildren() {
+        bench.follow(TO, KEY, "check=sleep 600 & echo $! > ~/pid; wait", "command-timeout=1s");
+
+        assertThat(bench.rejected().toString()).contains("its check was ended after 1000 ms");
+        long child = Long.parseLong(await().until(() -> bench.read("pid").strip(), pid -> !pid.isEmpty()));
+        await().atMost(PATIENCE)
+                .until(() -> ProcessHandle.of(child)
+                        .flatMap(process -> process.info().command())
+                        .isEmpty());
+        assertThat(home.resolve("conf")).doesNotExist();
+    }
+
+    @Test
+    void shouldMakeUpForAReloadThatWasInterrupted() throws IOException {
+        // given an agent that ends in its reload, and a draft of a killed one
+        Agent first = bench.follow(TO, KEY, "reload=! grep -q second ~/conf || exec sleep 600");
+        bench.own.put("conf", "second").join();
+        await().atMost(PATIENCE).until(() -> bench.read("conf").equals("second"));
+        first.close();
+        Files.writeString(home.resolve(".confab-123.conf"), "a secret");
+
+        // when
+        Agent next = new Agent(bench.confab, AgentBench.NAMESPACE, bench.files(List.of(TO, KEY, RELOAD)));
+        try (next) {
+            next.follow();
+            await().atMost(PATIENCE).until(next::isStarted);
+        }
+
+        // then
+        assertThat(bench.read("loaded")).isEqualTo("second\n");
+        assertThat(names()).containsExactlyInAnyOrder("conf", "loaded");
+    }
+
+    @Test
+    void shouldReloadNothingForEqualContentAndLittleForABurst() throws IOException {
+        Files.setPosixFilePermissions(
+                Files.writeString(home.resolve("conf"), "first"), PosixFilePermissions.fromString("rw-------"));
+        bench.follow(TO, KEY, RELOAD);
+        assertThat(bench.read("loaded")).isEmpty();
+        long begin = System.nanoTime();
+
+        for (int i = 0; i < 50; i++) {
+            bench.own.put("conf", "v" + i).join();
+        }
+
+        assertThat(bench.rejection()).isEmpty();
+        long seconds = (System.nanoTime() - begin) / 1_000_000_000;
+        assertThat(bench.read("loaded")).endsWith("v49\n");
+        assertThat(bench.read("loaded").lines().count()).isLessThanOrEqualTo(seconds + 1);
+    }
+
+    @Test
+    void shouldReloadOnceForFilesWithOneCommandAndPutAllBack() {
+        String reload = "reload=echo $(cat ~/conf ~/copy) >> ~/loaded && ! grep -q crash ~/conf";
+        bench.follow(bench.files(List.of(TO, KEY, reload), List.of("to=~/copy", KEY, reload)));
+
+        assertThat(bench.put("conf", "crash")).isNotEmpty();
+
+        assertThat(bench.read("loaded")).startsWith("firstfirst\ncrashcrash\nfirstfirst\n");
+    }
+
+    @Test
+    void shouldKeepTheModeAndALinkAndMakeNewFilesPrivate() throws IOException {
+        // given
+        Path real = Files.writeString(home.resolve("real"), "old");
+        Files.setPosixFilePermissions(real, PosixFilePermissions.fromString("rw-rw-r--"));
+        Files.createSymbolicLink(home.resolve("conf"), real);
+
+        // when
+        bench.follow(bench.files(
+                List.of(TO, KEY, "check=ls -l \"$CONFAB_FILE\" > ~/draft"),
+                List.of("to=~/new", KEY),
+                List.of("to=~/shared", KEY, "mode=640")));
+
+        // then
+        assertThat(home.resolve("conf")).isSymbolicLink().hasContent("first");
+        assertThat(bench.read("draft")).startsWith("-rw-------");
+        assertThat(List.of(mode("real"), mode("new"), mode("shared")))
+                .containsExactly("rw-rw-r--", "rw-------", "rw-r-----");
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "user.name", matches = "root")
+    void shouldKeepTheOwnerAndTheGroup() throws IOException {
+        Path file = Files.writeString(home.resolve("conf"), "old");
+        Files.setAttribute(file, "unix:uid", 1234);
+        Files.setAttribute(file, "unix:gid", 5678);
+
+        bench.follow(TO, KEY);
+
+        assertThat(file).hasContent("first");
+        assertThat(Files.readAttributes(file, "unix:uid,gid").values()).containsExactlyInAnyOrder(1234, 5678);
+    }
+
+    @Test
+    void shouldWriteASecretAsTextAndOnlyIntoAPrivateFile() {
+        // given
+        bench.own.put("pin", "1234").join();
+        bench.confab.map("prod").put("login", "me:${pin}").join();
+
+        // when
+        bench.follow(bench.files(
+                List.of("to=~/private.yaml"),
+                List.of("to=~/public", "key=login", "resolve=true", "mode=644"),
+                List.of("to=~/exposed", "key=pin", "mode=644", "expose-secrets=true")));
+
+        // then
+        assertThat(bench.read("private.yaml")).contains("pin: \"1234\"");
+        assertThat(home.resolve("public")).doesNotExist();
+        assertThat(bench.rejected().toString()).contains("--expose-secrets");
+        assertThat(bench.read("exposed")).isEqualTo("1234");
+    }
+
+    @Test
+    void shouldKeepTheFileIfAValueCannotBeDecrypted() {
+        bench.own.put("a", "b").join();
+        bench.follow(bench.files(List.of("to=~/all.yaml"), List.of("to=~/pin", "key=pin")));
+        bench.confab.map("global").put("pin", "0").join();
+        assertThat(bench.rejection()).isEmpty();
+        bench.confab.sealing("global").to(TestSealKey.generate().publicKey()).join();
+
+        bench.confab.map("global").put("pin", "1234").join();
+
+        assertThat(bench.rejection()).contains("pin");
+        assertThat(bench.read("all.yaml")).isEqualTo("a: \"b\"\nconf: \"first\"\npin: 0\n");
+        assertThat(bench.read("pin")).isEqualTo("0");
+    }
+
+    private String mode(String name) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve(name)));
+    }
+
+    private List<String> names() throws IOException {
+        try (Stream<Path> files = Files.list(home)) {
+            return files.map(file -> file.getFileName().toString()).toList();
+        }
+    }
+}
