@@ -6,7 +6,6 @@ import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.Readiness;
-import dev.confab.internal.state.Command;
 import dev.confab.internal.state.State;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.write.Writer;
@@ -64,7 +63,7 @@ record InitialSync(
     /** Asks the leader for its revision. */
     static CompletableFuture<Outcome> sync(NodeOptions options, Writer writer) {
         Duration leaderMax = options.electionTimeout().multipliedBy(ELECTIONS_MAX);
-        return writer.write(options.node().name(), "", new Command.Sync(), leaderMax);
+        return writer.sync(leaderMax);
     }
 
     void begin() {

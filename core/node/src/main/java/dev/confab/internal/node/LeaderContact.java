@@ -2,7 +2,6 @@ package dev.confab.internal.node;
 
 import dev.confab.internal.gossip.transport.ConnectionState;
 import dev.confab.internal.health.LeaderReachability;
-import dev.confab.internal.state.Command;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.write.Writer;
 import java.time.Duration;
@@ -30,7 +29,7 @@ record LeaderContact(NodeContext context, ClusterView cluster, Writer writer) im
 
     @Override
     public CompletableFuture<?> probeLeader() {
-        return writer.write(context.options().node().name(), "", new Command.Sync(), ANSWER_MAX);
+        return writer.sync(ANSWER_MAX);
     }
 
     @Override

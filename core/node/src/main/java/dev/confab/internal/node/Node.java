@@ -118,8 +118,8 @@ public final class Node implements AutoCloseable {
         this.writing = new Writing(context, reads, random, this::allShown);
         this.agreement = new Agreement(context, local, network, random);
         voting.complete(agreement.lifecycle);
-        this.voterAdmin = new VoterAdmin(
-                name.name(), writing.writer, agreement.changes, agreement.rulesUpgrade, new PendingFutures());
+        this.voterAdmin =
+                new VoterAdmin(writing.writer, agreement.changes, agreement.rulesUpgrade, new PendingFutures());
         this.permissions = new Permissions(context, agreement.lifecycle, writing.writer, network.tokenVerifier);
         this.cluster = new ClusterView(
                 network.gossip, network.route, agreement.lifecycle, network.peerWatches, network.peerProgress);

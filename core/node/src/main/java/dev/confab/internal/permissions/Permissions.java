@@ -9,7 +9,6 @@ import dev.confab.access.Right;
 import dev.confab.internal.gossip.transport.VoterNames;
 import dev.confab.internal.gossip.transport.tls.CertificateNames;
 import dev.confab.internal.local.PendingFutures;
-import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.access.GrantNames;
@@ -227,7 +226,7 @@ public final class Permissions {
     }
 
     private <T> CompletableFuture<T> afterSync(int needed, Duration deadline, Supplier<CompletableFuture<T>> call) {
-        return pending.of(writer.write(context.options().node().name(), "", new Command.Sync(), deadline)
+        return pending.of(writer.sync(deadline)
                 .thenCompose(synced -> rules() >= needed
                         ? call.get()
                         : CompletableFuture.failedFuture(new RulesUpgradeRequiredException(needed, rules()))));

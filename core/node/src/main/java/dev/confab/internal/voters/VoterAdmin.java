@@ -3,11 +3,9 @@ package dev.confab.internal.voters;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.local.PendingFutures;
-import dev.confab.internal.state.Command;
 import dev.confab.internal.write.Requester;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.NoQuorumException;
-import dev.confab.model.Outcome;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -17,11 +15,7 @@ import java.util.function.Supplier;
  * Thread-safe.
  */
 public record VoterAdmin(
-        String author,
-        Writer writer,
-        VoterChangeRequests changes,
-        RulesUpgrade rulesUpgrade,
-        PendingFutures pendingFutures) {
+        Writer writer, VoterChangeRequests changes, RulesUpgrade rulesUpgrade, PendingFutures pendingFutures) {
 
     /** Makes that node a voter. */
     public CompletableFuture<Void> promote(PeerId node, Requester by, Duration deadline) {
@@ -44,7 +38,7 @@ public record VoterAdmin(
             return CompletableFuture.completedFuture(null);
         }
         return pendingFutures.of(askLeader(() -> rulesUpgrade.ask(by), deadline)
-                .thenCompose(done -> sync(deadline))
+                .thenCompose(done -> writer.sync(deadline))
                 .thenApply(after -> null));
     }
 
@@ -62,14 +56,10 @@ public record VoterAdmin(
      * question was not carried out in that case.
      */
     private CompletableFuture<Void> askLeader(Supplier<CompletableFuture<Void>> question, Duration deadline) {
-        return sync(deadline)
+        return writer.sync(deadline)
                 .thenCompose(found -> question.get()
                         .exceptionallyCompose(failure -> Failures.unwrap(failure) instanceof NoQuorumException
-                                ? sync(deadline).thenCompose(again -> question.get())
+                                ? writer.sync(deadline).thenCompose(again -> question.get())
                                 : CompletableFuture.failedFuture(failure)));
-    }
-
-    private CompletableFuture<Outcome> sync(Duration deadline) {
-        return writer.write(author, "", new Command.Sync(), deadline);
     }
 }

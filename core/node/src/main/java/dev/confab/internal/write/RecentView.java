@@ -2,7 +2,6 @@ package dev.confab.internal.write;
 
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.internal.replica.Replica;
-import dev.confab.internal.state.Command;
 import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.NoQuorumException;
 import java.time.Duration;
@@ -56,22 +55,21 @@ public final class RecentView {
 
     /** Asks the leader how far it is, and waits until the replica is there. The future fails as that of a write that was not made. */
     CompletableFuture<Void> refresh(Duration deadline) {
-        return writer.write(replica.node().name(), "", new Command.Sync(), deadline)
-                .handle((outcome, failure) -> {
-                    if (failure instanceof IndeterminateWriteException) {
-                        throw new NoQuorumException(
-                                "nothing was written: no leader answered within the deadline; try again, and see status().problem() if this lasts",
-                                failure.getCause());
-                    } else if (failure != null) {
-                        throw new CompletionException(failure);
-                    } else if (replica.state().revision() < outcome.revision()) {
-                        throw new NoQuorumException(
-                                "nothing was written: this node did not reach revision " + outcome.revision()
-                                        + " within the deadline; call awaitReady() first, or try again",
-                                null);
-                    }
-                    recentUntilNanos = nanoTime.getAsLong() + AGE_MAX.toNanos();
-                    return null;
-                });
+        return writer.sync(deadline).handle((outcome, failure) -> {
+            if (failure instanceof IndeterminateWriteException) {
+                throw new NoQuorumException(
+                        "nothing was written: no leader answered within the deadline; try again, and see status().problem() if this lasts",
+                        failure.getCause());
+            } else if (failure != null) {
+                throw new CompletionException(failure);
+            } else if (replica.state().revision() < outcome.revision()) {
+                throw new NoQuorumException(
+                        "nothing was written: this node did not reach revision " + outcome.revision()
+                                + " within the deadline; call awaitReady() first, or try again",
+                        null);
+            }
+            recentUntilNanos = nanoTime.getAsLong() + AGE_MAX.toNanos();
+            return null;
+        });
     }
 }

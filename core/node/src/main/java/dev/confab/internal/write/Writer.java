@@ -81,9 +81,9 @@ public final class Writer {
         notices = last;
     }
 
-    /** As {@link #write(Requester, Command, Duration)}, without a token. */
-    public CompletableFuture<Outcome> write(String author, String reason, Command command, Duration deadline) {
-        return write(new Requester(author, reason), command, deadline);
+    /** Asks the leader for its revision, in the name of this node, and waits for the replica as a write does. */
+    public CompletableFuture<Outcome> sync(Duration deadline) {
+        return write(new Requester(replica.node().name(), ""), new Command.Sync(), deadline);
     }
 
     /** Returns a future that completes on threads of this node, for its own steps only; see {@link ApplicationCalls}. */

@@ -99,7 +99,7 @@ final class WriterTest {
     void shouldSendNothingThatNeedsNewerRulesBeforeItKnowsTheClusters() throws Exception {
         Command change = new Command.ChangeLimits(new TreeMap<>(Map.of(Limit.VALUE_BYTES, 4L)));
 
-        CompletableFuture<Outcome> refused = writer.write("test", "", change, LONG);
+        CompletableFuture<Outcome> refused = writer.write(new Requester("test", ""), change, LONG);
 
         assertThat(refused)
                 .failsWithin(Duration.ZERO)
@@ -113,7 +113,7 @@ final class WriterTest {
     @Test
     void shouldConfirmTheViewAsOfTheStartOfASync() throws Exception {
         long before = System.nanoTime();
-        CompletableFuture<Outcome> told = writer.write("alice", "", new Command.Sync(), LONG);
+        CompletableFuture<Outcome> told = writer.sync(LONG);
         long after = System.nanoTime();
 
         answers.complete(
@@ -224,7 +224,7 @@ final class WriterTest {
 
     private CompletableFuture<Outcome> put(Duration deadline) {
         Command command = new Command.Update(List.of(), List.of(new Operation.Put("app", "k", "v")), false);
-        return writer.write("alice", "", command, deadline);
+        return writer.write(new Requester("alice", ""), command, deadline);
     }
 
     /** When the loop has done what it has to do. */
