@@ -16,7 +16,6 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.state.NameRules;
-import dev.confab.internal.state.Request;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
@@ -29,7 +28,6 @@ import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterProtocol;
 import dev.confab.internal.write.BatchFactory;
 import dev.confab.model.Outcome;
-import dev.confab.model.RequestId;
 import dev.confab.schema.Violations;
 import java.time.Duration;
 import java.util.Collection;
@@ -269,9 +267,7 @@ public final class RolloutDriver implements Steppable {
             return CompletableFuture.completedFuture(null);
         }
         Head head = context.replica().state().head();
-        Request request =
-                new Request(new RequestId(random.nextLong(), 1), head.epoch(), head.revision(), cause(), command);
-        CompletableFuture<Void> done = own.propose(BatchFactory.of(request))
+        CompletableFuture<Void> done = own.propose(BatchFactory.of(head, random, cause(), command))
                 .thenComposeAsync(
                         answers -> onDecided(own, term, command, answers.get(0).decision()),
                         context.threads().loop());

@@ -5,13 +5,11 @@ import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
-import dev.confab.internal.state.Request;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.write.BatchFactory;
 import dev.confab.internal.write.BearerToken;
-import dev.confab.model.RequestId;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -37,13 +35,8 @@ record AdminCheck(NodeContext context, Random random) {
         if (caller.role() == Caller.Role.VOTER || Grants.of(known).mode() == AccessMode.OFF) {
             return CompletableFuture.completedFuture(null);
         }
-        Request request = new Request(
-                new RequestId(random.nextLong(), 1),
-                known.head().epoch(),
-                known.revision(),
-                cause,
-                new Command.ChangeLimits(new TreeMap<>()));
-        return own.propose(caller, BatchFactory.of(request))
+        Command noChange = new Command.ChangeLimits(new TreeMap<>());
+        return own.propose(caller, BatchFactory.of(known.head(), random, cause, noChange))
                 .thenAccept(answers -> requireAllowed(answers.get(0).decision()));
     }
 

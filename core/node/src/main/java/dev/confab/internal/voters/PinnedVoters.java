@@ -8,11 +8,9 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.Operation;
-import dev.confab.internal.state.Request;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.write.BatchFactory;
-import dev.confab.model.RequestId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -56,13 +54,8 @@ record PinnedVoters(NodeContext context, Random random) {
             return CompletableFuture.completedFuture(null);
         }
         State state = context.replica().state();
-        Request pin = new Request(
-                new RequestId(random.nextLong(), 1),
-                state.head().epoch(),
-                state.revision(),
-                cause,
-                command(state, request));
-        return own.propose(BatchFactory.of(pin)).handle((answers, failure) -> {
+        byte[] pin = BatchFactory.of(state.head(), random, cause, command(state, request));
+        return own.propose(pin).handle((answers, failure) -> {
             if (failure != null || !(answers.get(0).decision() instanceof Decision.Decided)) {
                 throw new IllegalStateException(
                         "the vote of " + request.node() + " has changed, but the cluster could not record the request,"

@@ -12,14 +12,11 @@ import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
-import dev.confab.internal.state.Request;
 import dev.confab.internal.state.Rules;
-import dev.confab.internal.state.State;
 import dev.confab.internal.write.BatchFactory;
 import dev.confab.internal.write.Callers;
 import dev.confab.internal.write.Requester;
 import dev.confab.model.NoQuorumException;
-import dev.confab.model.RequestId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -154,11 +151,9 @@ public final class RulesUpgrade {
     }
 
     private CompletableFuture<Void> propose(Ledger own, int version, Cause cause) {
-        State known = context.replica().state();
-        RequestId id = new RequestId(random.nextLong(), 1);
-        Request request =
-                new Request(id, known.head().epoch(), known.revision(), cause, new Command.UpgradeRules(version));
-        return own.propose(BatchFactory.of(request)).thenAccept(RulesUpgrade::requireDone);
+        byte[] batch =
+                BatchFactory.of(context.replica().state().head(), random, cause, new Command.UpgradeRules(version));
+        return own.propose(batch).thenAccept(RulesUpgrade::requireDone);
     }
 
     private static void requireDone(List<Answer> answers) {

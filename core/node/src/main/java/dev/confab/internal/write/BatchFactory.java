@@ -1,21 +1,27 @@
 package dev.confab.internal.write;
 
+import dev.confab.gossip.wire.Head;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.state.BatchItem;
+import dev.confab.internal.state.Cause;
+import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Request;
 import dev.confab.internal.state.codec.RequestCodec;
+import dev.confab.model.RequestId;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 
 /** Makes the batches that {@link Ledger#propose} takes. */
 public final class BatchFactory {
 
     private BatchFactory() {}
 
-    /** A batch of one request, which must be small enough for one entry of the log. */
-    public static byte[] of(Request request) {
-        return of(List.of(request));
+    /** A batch of one new request, made at that head. It must be small enough for one entry of the log. */
+    public static byte[] of(Head seen, Random random, Cause cause, Command command) {
+        RequestId id = new RequestId(random.nextLong(), 1);
+        return of(List.of(new Request(id, seen.epoch(), seen.revision(), cause, command)));
     }
 
     /** A batch of requests, which must be small enough together. */

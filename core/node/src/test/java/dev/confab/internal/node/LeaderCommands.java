@@ -8,6 +8,7 @@ import dev.confab.internal.state.Request;
 import dev.confab.internal.write.BatchFactory;
 import dev.confab.model.RequestId;
 import java.lang.reflect.Field;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -24,6 +25,6 @@ public final class LeaderCommands {
         Head seen = node.head();
         RequestId id = new RequestId(ThreadLocalRandom.current().nextLong(), 1);
         Request request = new Request(id, seen.epoch(), seen.revision(), new Cause("test", "test", ""), command);
-        return ((Agreement) agreement.get(node)).lifecycle.ledger().propose(BatchFactory.of(request));
+        return ((Agreement) agreement.get(node)).lifecycle.ledger().propose(BatchFactory.of(List.of(request)));
     }
 }
