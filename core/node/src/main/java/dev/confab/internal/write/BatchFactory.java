@@ -16,6 +16,12 @@ import java.util.Random;
 /** Makes the batches that {@link Ledger#propose} takes. */
 public final class BatchFactory {
 
+    /** How much one batch carries. */
+    static final int BATCH_BYTES = Ledger.BATCH_BYTES_MAX - 1024;
+
+    /** How much of a large command one part carries. */
+    private static final int PART_BYTES = BATCH_BYTES - 64;
+
     private BatchFactory() {}
 
     /** A batch of one new request, made at that head. It must be small enough for one entry of the log. */
@@ -33,18 +39,20 @@ public final class BatchFactory {
 
     /** How many parts a request of those bytes needs. */
     public static int partCount(byte[] encoded) {
-        return (encoded.length + CommandBatcher.PART_BYTES - 1) / CommandBatcher.PART_BYTES;
+        return (encoded.length + PART_BYTES - 1) / PART_BYTES;
     }
 
-    /** Appends one part of a request, whose bytes are {@code encoded}. */
-    static void writePart(WireWriter writer, Request request, byte[] encoded, int index) {
-        RequestCodec.writePart(writer, part(request, encoded, index, partCount(encoded)));
+    /** A batch with the next item of each command. */
+    static byte[] ofPending(List<PendingCommand> commands) {
+        WireWriter writer = WireWriter.create().writeCount(commands.size());
+        commands.forEach(command -> command.writeItem(writer));
+        return writer.toBytes();
     }
 
     /** One of {@code count} parts of a request. Those beyond {@link #partCount} are empty. */
     public static BatchItem.Part part(Request request, byte[] encoded, int index, int count) {
-        int from = Math.min(encoded.length, index * CommandBatcher.PART_BYTES);
-        byte[] chunk = Arrays.copyOfRange(encoded, from, Math.min(encoded.length, from + CommandBatcher.PART_BYTES));
+        int from = Math.min(encoded.length, index * PART_BYTES);
+        byte[] chunk = Arrays.copyOfRange(encoded, from, Math.min(encoded.length, from + PART_BYTES));
         return new BatchItem.Part(
                 request.id(), index, count, chunk, request.command().rules());
     }

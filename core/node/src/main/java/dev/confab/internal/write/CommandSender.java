@@ -11,16 +11,19 @@ import dev.confab.internal.raft.NotTakenException;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
+import dev.confab.internal.state.Request;
 import dev.confab.internal.supervision.Vitals;
 import dev.confab.internal.text.Log;
 import dev.confab.model.ClosedException;
 import dev.confab.model.LimitExceededException;
+import dev.confab.model.RequestId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +56,8 @@ public final class CommandSender implements Steppable {
     private final LongSupplier nanoTime;
     private final Executor departures;
     private final Vitals vitals;
-    private final CommandBatcher commandBatcher;
+    private final long origin;
+    private final AtomicLong sequence = new AtomicLong();
     private final PendingCommands waiting = new PendingCommands();
     private long answeredNanos; // when the leader last did something for this node
     private long warnedNanos; // when the log last said that commands wait for long
@@ -79,7 +83,7 @@ public final class CommandSender implements Steppable {
         this.nanoTime = nanoTime;
         this.departures = departures;
         this.vitals = vitals;
-        this.commandBatcher = new CommandBatcher(origin);
+        this.origin = origin;
         this.answeredNanos = nanoTime.getAsLong();
         this.warnedNanos = answeredNanos - WARNING_PAUSE_NANOS;
     }
@@ -93,8 +97,11 @@ public final class CommandSender implements Steppable {
      *     {@code LimitExceededException} if too many wait, with {@code ClosedException} if this node was closed before
      */
     public CompletableFuture<Answer> submit(Cause cause, BearerToken token, Command command, Duration deadline) {
+        Head head = seen.get();
+        RequestId id = new RequestId(origin, sequence.incrementAndGet());
+        Request request = new Request(id, head.epoch(), head.revision(), cause, command);
         PendingCommand pendingCommand =
-                commandBatcher.write(cause, token, command, seen.get(), nanoTime.getAsLong(), deadline);
+                new PendingCommand(request, token, nanoTime.getAsLong(), deadline.toNanos(), sequence::incrementAndGet);
         synchronized (this) {
             if (isClosed) {
                 return CompletableFuture.failedFuture(new ClosedException("this node is closed; start another"));
@@ -205,7 +212,7 @@ public final class CommandSender implements Steppable {
     private CompletableFuture<List<Answer>> deliver(Flight sent) {
         try {
             return route.deliver(
-                    commandBatcher.pack(sent.batch()), sent.batch().get(0).token(), sent.atMost());
+                    BatchFactory.ofPending(sent.batch()), sent.batch().get(0).token(), sent.atMost());
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -63,16 +63,17 @@ final class PendingCommand {
 
     /** Whether it is larger than a batch and comes in parts. */
     boolean isLarge() {
-        return encoded.length + ITEM_OVERHEAD_BYTES > CommandBatcher.BATCH_BYTES;
+        return encoded.length + ITEM_OVERHEAD_BYTES > BatchFactory.BATCH_BYTES;
     }
 
     int itemBytes() {
-        return Math.min(encoded.length + ITEM_OVERHEAD_BYTES, CommandBatcher.BATCH_BYTES);
+        return Math.min(encoded.length + ITEM_OVERHEAD_BYTES, BatchFactory.BATCH_BYTES);
     }
 
     void writeItem(WireWriter writer) {
         if (isLarge()) {
-            BatchFactory.writePart(writer, request, encoded, nextPart);
+            RequestCodec.writePart(
+                    writer, BatchFactory.part(request, encoded, nextPart, BatchFactory.partCount(encoded)));
         } else {
             RequestCodec.writeWhole(writer, encoded);
         }

@@ -81,7 +81,7 @@ final class PendingCommands {
                 batchBytes += pendingCommand.itemBytes();
                 if (!batch.isEmpty()
                         && (pendingCommand.isLarge()
-                                || batchBytes > CommandBatcher.BATCH_BYTES
+                                || batchBytes > BatchFactory.BATCH_BYTES
                                 || !pendingCommand.token().equals(batch.get(0).token()))) {
                     break;
                 }
