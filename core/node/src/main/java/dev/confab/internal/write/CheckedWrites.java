@@ -1,6 +1,7 @@
 package dev.confab.internal.write;
 
 import dev.confab.access.InvalidTokenException;
+import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.concurrent.InFlight;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.replica.Replica;
@@ -24,8 +25,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -237,7 +238,7 @@ public final class CheckedWrites {
             } else if (outcome != null) {
                 told.complete(outcome);
             } else {
-                failed(seen, unwrapped(failure));
+                failed(seen, Failures.unwrap(Objects.requireNonNull(failure)));
             }
         }
 
@@ -289,7 +290,7 @@ public final class CheckedWrites {
         }
 
         private void synced(@Nullable Outcome outcome, @Nullable Throwable failure) {
-            Throwable why = unwrapped(failure);
+            Throwable why = failure == null ? null : Failures.unwrap(failure);
             if (outcome != null) {
                 confirmed = outcome.revision();
                 lookAgain(confirmed, null);
@@ -364,10 +365,5 @@ public final class CheckedWrites {
         Seal seal = state.seals().of(namespace);
         return seal != null
                 && state.namespace(SystemNamespaces.sealRecord(seal.prefix())).revision() > revision;
-    }
-
-    private static Throwable unwrapped(@Nullable Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        return cause == null ? new IllegalStateException("neither outcome nor failure") : cause;
     }
 }

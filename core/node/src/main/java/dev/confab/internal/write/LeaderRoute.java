@@ -3,6 +3,7 @@ package dev.confab.internal.write;
 import dev.confab.access.InvalidTokenException;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.TransportException;
 import dev.confab.internal.raft.Answer;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -161,7 +161,7 @@ public final class LeaderRoute implements Route {
 
     /** What is said to be led by the one that was asked, or by this node, is old: to believe it would be to go round for ever. */
     private void learn(PeerId asked, @Nullable Throwable failure) {
-        Throwable cause = cause(failure);
+        Throwable cause = failure == null ? null : Failures.unwrap(failure);
         boolean leads =
                 cause == null || cause instanceof InvalidTokenException || cause instanceof TokenPendingException;
         if (cause instanceof TransportException && asked.equals(confirmed)) {
@@ -181,7 +181,7 @@ public final class LeaderRoute implements Route {
     }
 
     private static RuntimeException translated(Throwable failure) {
-        Throwable cause = cause(failure);
+        Throwable cause = Failures.unwrap(failure);
         if (cause instanceof TransportException lost) {
             boolean isSurelyNotTaken = switch (lost.kind()) {
                 case NOT_SENT, NO_HANDLER, REFUSED -> true;
@@ -190,10 +190,6 @@ public final class LeaderRoute implements Route {
             return isSurelyNotTaken ? new NotTakenException(lost.getMessage(), lost) : lost;
         }
         return cause instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(cause);
-    }
-
-    private static @Nullable Throwable cause(@Nullable Throwable failure) {
-        return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 
     private CompletableFuture<byte[]> onPropose(Hello from, BearerToken token, byte[] items) {
@@ -205,7 +201,7 @@ public final class LeaderRoute implements Route {
                 .thenApply(answers -> AnswersCodec.encode(
                         answers, from.supportedRules().version() > Rules.FIRST ? ownBackups.get() : BackupState.UNUSED))
                 .exceptionallyCompose(failure -> {
-                    Throwable cause = cause(failure);
+                    Throwable cause = Failures.unwrap(failure);
                     return cause instanceof NotLeaderException
                             ? CompletableFuture.completedFuture(AnswersCodec.encodeNotLeader(leader()))
                             : CompletableFuture.failedFuture(cause);

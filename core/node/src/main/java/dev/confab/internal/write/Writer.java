@@ -1,6 +1,7 @@
 package dev.confab.internal.write;
 
 import dev.confab.gossip.wire.Epoch;
+import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.Watchdog;
@@ -24,7 +25,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -100,8 +100,8 @@ public final class Writer {
         threads.watchdog().watch(written.told, deadline, Writer::overdue);
         open.add(written);
         vitals.whenComplete(answered, (answer, failure) -> {
-            if (answer == null) {
-                fail(written, cause(failure));
+            if (failure != null) {
+                fail(written, Failures.unwrap(failure));
             } else {
                 written.decision = answer.decision();
                 written.epoch = answer.epoch();
@@ -211,16 +211,11 @@ public final class Writer {
                     : outcome;
             open.remove(written);
             notices.add(written.command, told, written.told);
-        } else if (decision instanceof Decision.Refused refused) {
-            fail(written, refused.toException());
-        } else if (decision instanceof Decision.Invalid invalid) {
-            fail(written, invalid.toFailure());
-        } else if (decision instanceof Decision.Denied denied) {
-            fail(written, denied.toException());
         } else if (decision instanceof Decision.Unchecked) {
             fail(written, new UncheckedException(decision.revision()));
         } else {
-            fail(written, new IllegalStateException("not a final decision: " + decision));
+            RuntimeException refusal = Rehearsal.failureOf(decision);
+            fail(written, refusal != null ? refusal : new IllegalStateException("not a final decision: " + decision));
         }
     }
 
@@ -232,11 +227,6 @@ public final class Writer {
     private void fail(Written written, Throwable cause) {
         open.remove(written);
         written.told.completeExceptionally(cause);
-    }
-
-    private static Throwable cause(@Nullable Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-        return cause == null ? new IllegalStateException("neither answer nor failure") : cause;
     }
 
     /** A write that its caller waits for. Known by its identity. */
