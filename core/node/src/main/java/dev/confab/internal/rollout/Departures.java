@@ -1,5 +1,6 @@
 package dev.confab.internal.rollout;
 
+import dev.confab.internal.text.NameList;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -165,7 +166,7 @@ final class Departures {
                 counted(holders, nowNanos).stream().map(run -> run.id().name()).toList();
         if (counted.size() >= COUNTED_MAX) {
             return Optional.of("nodes left soon after they took the candidates, and none stayed in their place: "
-                    + Wording.list(counted));
+                    + NameList.of(counted));
         }
         // A value can also end processes after their probation. That takes more departures than two deployments of all
         // holders have.

@@ -8,6 +8,7 @@ import dev.confab.internal.state.rollout.Admission;
 import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.internal.state.rollout.RolloutProgress;
 import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.text.NameList;
 import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
 import java.time.Instant;
@@ -93,7 +94,7 @@ final class Forecaster {
             warnings.add((access.isEnforced()
                             ? "nodes that read the keys are left out for lack of READ: "
                             : "once grants are enforced, nodes without READ are left out: ")
-                    + Wording.list(leftOut.keySet().stream().map(PeerId::name).toList()) + "; "
+                    + NameList.of(leftOut.keySet().stream().map(PeerId::name).toList()) + "; "
                     + access.advice(leftOut.values()));
         }
     }
@@ -210,7 +211,7 @@ final class Forecaster {
                 .distinct()
                 .sorted()
                 .toList();
-        return labels.isEmpty() ? "; no node has a label" : "; nodes have the labels " + Wording.list(labels);
+        return labels.isEmpty() ? "; no node has a label" : "; nodes have the labels " + NameList.of(labels);
     }
 
     private void addStep(String size) {

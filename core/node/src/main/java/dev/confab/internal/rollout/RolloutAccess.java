@@ -8,6 +8,7 @@ import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.state.seal.Prefixes;
 import dev.confab.internal.state.seal.Seal;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.NameList;
 import dev.confab.rollout.Audience;
 import java.util.Collection;
 import java.util.List;
@@ -79,7 +80,7 @@ final class RolloutAccess {
 
     /** For instance {@code the key for prod/acme}. */
     String key() {
-        return (sealedPrefixes.size() == 1 ? "the key for " : "the keys for ") + Wording.list(sealedPrefixes);
+        return (sealedPrefixes.size() == 1 ? "the key for " : "the keys for ") + NameList.of(sealedPrefixes);
     }
 
     String leftOutForKey(long nodes) {
@@ -94,7 +95,7 @@ final class RolloutAccess {
 
     /** For instance {@code READ on prod/acme}. */
     String right() {
-        return Right.READ + " on " + (namespaces.size() == 1 ? "" : "one of ") + Wording.list(namespaces);
+        return Right.READ + " on " + (namespaces.size() == 1 ? "" : "one of ") + NameList.of(namespaces);
     }
 
     /** Says that the whole audience is left out; it has those certificates. */
@@ -112,7 +113,7 @@ final class RolloutAccess {
                 .distinct()
                 .sorted()
                 .toList();
-        return "grant " + right() + " to " + Wording.list(principals)
+        return "grant " + right() + " to " + NameList.of(principals)
                 + " (with --exact on each, unless they may read all below)";
     }
 }

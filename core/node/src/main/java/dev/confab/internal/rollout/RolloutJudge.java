@@ -7,6 +7,7 @@ import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.rollout.Admission;
 import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.text.NameList;
 import dev.confab.internal.text.ReleasedText;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.RolloutPhase;
@@ -149,7 +150,7 @@ final class RolloutJudge {
         return silent.isEmpty() || isNamedByFault
                 ? ""
                 : "; if they are only cut off, these nodes still have the candidates: "
-                        + Wording.list(
+                        + NameList.of(
                                 silent.stream().map(run -> run.id().name()).toList());
     }
 

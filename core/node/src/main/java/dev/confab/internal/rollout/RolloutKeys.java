@@ -8,6 +8,7 @@ import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.text.NameList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -67,7 +68,7 @@ record RolloutKeys(boolean isForRequests, SortedMap<String, SortedSet<String>> b
                 .flatMap(entry -> entry.getValue().stream()
                         .map(key -> NameRules.abbreviated(entry.getKey()) + " " + NameRules.abbreviated(key)))
                 .toList();
-        return Wording.list(numbers.stream()
+        return NameList.of(numbers.stream()
                 .filter(number -> number < names.size())
                 .mapToObj(names::get)
                 .toList());

@@ -2,6 +2,7 @@ package dev.confab.internal.rollout;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.text.NameList;
 import dev.confab.rollout.Step;
 import java.util.BitSet;
 import java.util.List;
@@ -97,7 +98,7 @@ final class StepEvidence {
                 names.isEmpty()
                         ? "the nodes that read " + keys.describe(untried) + " are gone; resume it to go on without them"
                         : "only nodes that have not tried the candidates read " + keys.describe(untried) + ": "
-                                + Wording.list(names));
+                                + NameList.of(names));
     }
 
     /** Other applications prove nothing about the one that lost a holder: it may read the keys with a plain {@code get}. */

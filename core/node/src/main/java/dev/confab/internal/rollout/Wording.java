@@ -2,25 +2,15 @@ package dev.confab.internal.rollout;
 
 import dev.confab.rollout.Step;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 
 /** Amounts as notes and previews say them. */
 final class Wording {
 
-    private static final int LISTED_MAX = 5;
-
     private Wording() {}
 
     static String nodes(long count) {
         return count == 1 ? "1 node" : count + " nodes";
-    }
-
-    /** Names the first few, and counts the others. */
-    static String list(List<String> names) {
-        return names.size() <= LISTED_MAX
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, LISTED_MAX)) + " and " + (names.size() - LISTED_MAX) + " more";
     }
 
     /** For instance {@code 1m30s}. */
