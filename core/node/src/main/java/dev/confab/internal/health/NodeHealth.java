@@ -14,6 +14,7 @@ import dev.confab.internal.supervision.Supervisor;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.OtherMembers;
 import dev.confab.internal.voters.VoterLifecycle;
+import dev.confab.internal.write.RecentView.Age;
 import dev.confab.runtime.Connection;
 import dev.confab.runtime.ConnectionListener;
 import dev.confab.watch.Subscription;
@@ -82,8 +83,8 @@ public final class NodeHealth implements Steppable {
     }
 
     /** Only a node that decrypts shows less than its replica has. */
-    private ViewFreshness.Age ageOfView() {
-        ViewFreshness.Age ofReplica = gossip.viewAge()::nanos;
+    private Age ageOfView() {
+        Age ofReplica = gossip.viewAge()::nanos;
         return options.keyring().isEmpty()
                 ? ofReplica
                 : new ShownAge(

@@ -2,6 +2,7 @@ package dev.confab.internal.health;
 
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.Head;
+import dev.confab.internal.write.RecentView.Age;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -10,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * The age of a view that may lag behind the replica while values are decrypted. A confirmation of the replica counts once the view has
  * reached the head that the replica had then. Thread-safe; racy on purpose, for each confirmation stays true.
  */
-final class ShownAge implements ViewFreshness.Age {
+final class ShownAge implements Age {
 
-    private final ViewFreshness.Age ofReplica;
+    private final Age ofReplica;
     private final Supplier<Head> replica;
     private final Supplier<Head> shown;
     private volatile @Nullable Confirmed reached;
@@ -21,7 +22,7 @@ final class ShownAge implements ViewFreshness.Age {
     /** That head has all that was acknowledged before that time. */
     private record Confirmed(Head head, long nanos) {}
 
-    ShownAge(ViewFreshness.Age ofReplica, Supplier<Head> replica, Supplier<Head> shown) {
+    ShownAge(Age ofReplica, Supplier<Head> replica, Supplier<Head> shown) {
         this.ofReplica = ofReplica;
         this.replica = replica;
         this.shown = shown;

@@ -1,8 +1,8 @@
 package dev.confab.internal.health;
 
-import dev.confab.gossip.wire.Epoch;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.State;
+import dev.confab.internal.write.RecentView.Age;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,12 +25,6 @@ final class ViewFreshness {
     private final BooleanSupplier isShowingBundle;
     private final LongSupplier nanoTime;
     private boolean isClosed;
-
-    /** What peers and the leader have confirmed; see {@link dev.confab.internal.gossip.ViewAge}. */
-    interface Age {
-        /** Absent where nobody has confirmed a view of that epoch. */
-        OptionalLong nanos(Epoch epoch, long nowNanos);
-    }
 
     ViewFreshness(Replica replica, Age age, BooleanSupplier isShowingBundle, LongSupplier nanoTime) {
         this.replica = replica;
