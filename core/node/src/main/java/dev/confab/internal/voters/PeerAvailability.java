@@ -6,6 +6,7 @@ import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.membership.NodeMetadata;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
+import dev.confab.internal.voters.VoterPolicy.Peer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,20 +28,6 @@ import org.jspecify.annotations.Nullable;
  * Confined to the node loop.
  */
 final class PeerAvailability {
-
-    /**
-     * Another node. Immutable.
-     *
-     * @param id the node with the disk that it had when it was heard last
-     * @param absence for how long it has been away; zero while it is there
-     * @param isEphemeral whether it may vanish at any time, and so is to vote only if no other node can
-     */
-    record Sight(VoterId id, Duration absence, boolean isEphemeral, Location location) {
-
-        boolean isThere() {
-            return absence.isZero();
-        }
-    }
 
     private static final long MILLI_NANOS = 1_000_000;
 
@@ -91,24 +78,24 @@ final class PeerAvailability {
         awaySinceNanos.keySet().retainAll(away);
     }
 
-    /** Others that are there and whose disk is known, and all other members of the group. */
-    List<Sight> others(Voters voters, long nowNanos) {
-        List<Sight> sights = new ArrayList<>();
+    /** Others that are there and whose disk is known, and all other members of the group. All count as willing here. */
+    List<Peer> others(Voters voters, long nowNanos) {
+        List<Peer> peers = new ArrayList<>();
         Map<PeerId, MemberView> known = members.get();
         for (VoterId disk : disks()) {
             if (isThere(disk) && !disk.node().equals(self)) {
-                sights.add(sight(disk, known.get(disk.node()), Duration.ZERO));
+                peers.add(peer(disk, known.get(disk.node()), Duration.ZERO));
             }
         }
         Set<PeerId> seen = new HashSet<>();
-        sights.forEach(sight -> seen.add(sight.id().node()));
+        peers.forEach(peer -> seen.add(peer.id().node()));
         for (Voters.Seat seat : voters.seats()) {
             PeerId name = seat.id().node();
             if (!name.equals(self) && !seen.contains(name)) {
-                sights.add(sight(seat.id(), known.get(name), absence(seat.id(), nowNanos)));
+                peers.add(peer(seat.id(), known.get(name), absence(seat.id(), nowNanos)));
             }
         }
-        return sights;
+        return peers;
     }
 
     private Collection<VoterId> disks() {
@@ -141,11 +128,11 @@ final class PeerAvailability {
         return row == null || row.member().state().isGone();
     }
 
-    private static Sight sight(VoterId id, @Nullable MemberView row, Duration absence) {
+    private static Peer peer(VoterId id, @Nullable MemberView row, Duration absence) {
         NodeMetadata nodeMetadata = Optional.ofNullable(row)
                 .map(MemberView::member)
                 .map(Member::nodeMetadata)
                 .orElse(NodeMetadata.NONE);
-        return new Sight(id, absence, nodeMetadata.isEphemeral(), Location.of(nodeMetadata));
+        return new Peer(id, absence, /* isWilling= */ true, nodeMetadata.isEphemeral(), Location.of(nodeMetadata));
     }
 }

@@ -46,6 +46,10 @@ record VoterPolicy(int target, Duration patience, boolean mayTakeHolders) {
         boolean isThere() {
             return absence.isZero();
         }
+
+        Peer unwilling() {
+            return new Peer(id, absence, false, isEphemeral, location);
+        }
     }
 
     /**

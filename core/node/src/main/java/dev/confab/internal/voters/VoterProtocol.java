@@ -365,7 +365,7 @@ public final class VoterProtocol implements Steppable {
         return gossip.voterCandidates().stream().map(Member::id).toList();
     }
 
-    private List<PeerAvailability.Sight> others() {
+    private List<VoterPolicy.Peer> others() {
         Ledger own = voterLifecycle.ledger();
         return own == null ? List.of() : peerAvailability.others(own.voters(), nanoTime.getAsLong());
     }

@@ -46,7 +46,7 @@ final class VoterReconciler {
     private final Supplier<VoterId> self;
     private final Location location;
     private final Supplier<VoterPolicy> policy;
-    private final Supplier<List<PeerAvailability.Sight>> sights;
+    private final Supplier<List<VoterPolicy.Peer>> otherNodes;
     private final Supplier<Set<PeerId>> inRollouts;
     private final BiFunction<VoterId, Voters, CompletableFuture<Optional<String>>> invite;
     private final Function<PeerId, Optional<String>> certificateObjection;
@@ -80,7 +80,7 @@ final class VoterReconciler {
             Supplier<VoterId> self,
             Location location,
             Supplier<VoterPolicy> policy,
-            Supplier<List<PeerAvailability.Sight>> sights,
+            Supplier<List<VoterPolicy.Peer>> otherNodes,
             Supplier<Set<PeerId>> inRollouts,
             BiFunction<VoterId, Voters, CompletableFuture<Optional<String>>> invite,
             Function<PeerId, Optional<String>> certificateObjection,
@@ -94,7 +94,7 @@ final class VoterReconciler {
         this.self = self;
         this.location = location;
         this.policy = policy;
-        this.sights = sights;
+        this.otherNodes = otherNodes;
         this.inRollouts = inRollouts;
         this.invite = invite;
         this.certificateObjection = certificateObjection;
@@ -229,9 +229,9 @@ final class VoterReconciler {
     }
 
     private CompletableFuture<Void> promote(Voters voters, PeerId node, long nowNanos) {
-        Optional<VoterId> id = sights.get().stream()
-                .filter(sight -> sight.id().node().equals(node) && sight.isThere())
-                .map(PeerAvailability.Sight::id)
+        Optional<VoterId> id = otherNodes.get().stream()
+                .filter(peer -> peer.id().node().equals(node) && peer.isThere())
+                .map(VoterPolicy.Peer::id)
                 .findFirst();
         if (node.equals(self.get().node()) || id.filter(voters::isVoting).isPresent()) {
             return CompletableFuture.completedFuture(null);
@@ -347,17 +347,12 @@ final class VoterReconciler {
     }
 
     private VoterPolicy.Situation situation(Ledger ledger, Voters voters, long nowNanos) {
-        List<PeerAvailability.Sight> others = sights.get();
-        candidateBackoff.keep(others.stream().map(PeerAvailability.Sight::id).collect(Collectors.toSet()), nowNanos);
+        List<VoterPolicy.Peer> others = otherNodes.get();
+        candidateBackoff.keep(others.stream().map(VoterPolicy.Peer::id).collect(Collectors.toSet()), nowNanos);
         Set<VoterId> caughtUp = Set.copyOf(ledger.caughtUp());
         catchUpTimer.look(voters, caughtUp, nowNanos);
         List<VoterPolicy.Peer> peers = others.stream()
-                .map(sight -> new VoterPolicy.Peer(
-                        sight.id(),
-                        sight.absence(),
-                        !candidateBackoff.isNow(sight.id(), nowNanos),
-                        sight.isEphemeral(),
-                        sight.location()))
+                .map(peer -> candidateBackoff.isNow(peer.id(), nowNanos) ? peer.unwilling() : peer)
                 .toList();
         List<VoterId> membersFirst = peers.stream()
                 .filter(VoterPolicy.Peer::isThere)

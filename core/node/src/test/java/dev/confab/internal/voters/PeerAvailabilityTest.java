@@ -95,7 +95,7 @@ final class PeerAvailabilityTest {
         peerProgress.met(hello("d", 0xD));
         members("b", MemberState.DEAD);
 
-        assertThat(peerAvailability.others(VOTERS, 0)).noneMatch(PeerAvailability.Sight::isThere);
+        assertThat(peerAvailability.others(VOTERS, 0)).noneMatch(VoterPolicy.Peer::isThere);
     }
 
     @Test
@@ -107,7 +107,7 @@ final class PeerAvailabilityTest {
         peerProgress.met(hello("f", 'f'));
 
         assertThat(peerAvailability.others(VOTERS, 0))
-                .extracting(PeerAvailability.Sight::id)
+                .extracting(VoterPolicy.Peer::id)
                 .contains(id("f"))
                 .doesNotContain(id("d"), id("e"), VoterId.of(PeerId.of("d")));
     }
@@ -119,7 +119,7 @@ final class PeerAvailabilityTest {
         peerProgress.met(hello("c", 0xCC));
 
         assertThat(peerAvailability.others(VOTERS, 0))
-                .extracting(PeerAvailability.Sight::id)
+                .extracting(VoterPolicy.Peer::id)
                 .filteredOn(id -> id.node().name().equals("c"))
                 .containsExactly(new VoterId(PeerId.of("c"), 0xCC));
     }
@@ -132,7 +132,7 @@ final class PeerAvailabilityTest {
         peerProgress.met(hello("d", 'd'));
 
         assertThat(peerAvailability.others(VOTERS, 0))
-                .contains(new PeerAvailability.Sight(id("d"), Duration.ZERO, true, new Location("", "north", "")));
+                .contains(new VoterPolicy.Peer(id("d"), Duration.ZERO, true, true, new Location("", "north", "")));
     }
 
     /** It would decide otherwise than the others; its seat goes to another as a dead one's does. */
@@ -146,7 +146,7 @@ final class PeerAvailabilityTest {
         peerAvailability.onTick(VOTERS, Set.of(), 0);
 
         assertThat(absence("b", 4_000_000_000L)).isEqualTo(Duration.ofSeconds(4));
-        assertThat(peerAvailability.others(VOTERS, 0)).noneMatch(PeerAvailability.Sight::isThere);
+        assertThat(peerAvailability.others(VOTERS, 0)).noneMatch(VoterPolicy.Peer::isThere);
     }
 
     @Test
@@ -172,8 +172,8 @@ final class PeerAvailabilityTest {
 
         assertThat(proven.others(VOTERS, 4_000_000_000L))
                 .containsExactly(
-                        new PeerAvailability.Sight(id("b"), Duration.ZERO, false, Location.UNKNOWN),
-                        new PeerAvailability.Sight(id("c"), Duration.ofSeconds(4), false, Location.UNKNOWN));
+                        new VoterPolicy.Peer(id("b"), Duration.ZERO, true, false, Location.UNKNOWN),
+                        new VoterPolicy.Peer(id("c"), Duration.ofSeconds(4), true, false, Location.UNKNOWN));
     }
 
     @Test

@@ -30,7 +30,7 @@ final class VoterReconcilerTest {
 
     private final FakeLedger ledger = new FakeLedger(FakeLedger.voting(1, "a", "b", "c"));
     private final List<VoterId> invited = new ArrayList<>();
-    private final List<PeerAvailability.Sight> sights =
+    private final List<VoterPolicy.Peer> sights =
             new ArrayList<>(List.of(sight("b", Duration.ZERO), sight("c", PATIENCE), sight("d", Duration.ZERO)));
     private Function<VoterId, CompletableFuture<Optional<String>>> answers = id -> new CompletableFuture<>();
     private final Set<PeerId> inRollouts = new HashSet<>();
@@ -56,8 +56,8 @@ final class VoterReconcilerTest {
             TimeoutScale.NONE);
     private long nowNanos;
 
-    private static PeerAvailability.Sight sight(String name, Duration absence) {
-        return new PeerAvailability.Sight(FakeLedger.id(name), absence, false, Location.UNKNOWN);
+    private static VoterPolicy.Peer sight(String name, Duration absence) {
+        return new VoterPolicy.Peer(FakeLedger.id(name), absence, true, false, Location.UNKNOWN);
     }
 
     @BeforeEach

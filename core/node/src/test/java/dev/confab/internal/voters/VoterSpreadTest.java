@@ -205,12 +205,13 @@ final class VoterSpreadTest {
                     TimeoutScale.NONE);
         }
 
-        private List<PeerAvailability.Sight> sights() {
+        private List<VoterPolicy.Peer> sights() {
             return names.stream()
                     .filter(name -> !name.equals(leading) && (!name.startsWith(down) || voters.isMember(id(name))))
-                    .map(name -> new PeerAvailability.Sight(
+                    .map(name -> new VoterPolicy.Peer(
                             id(name),
                             Duration.ofSeconds(name.startsWith(down) ? second - downSince : 0),
+                            true,
                             name.endsWith("ephemeral"),
                             locationOf(name)))
                     .toList();
