@@ -98,7 +98,7 @@ record ClosingPolicy(
                 .flatMap(id -> now.peer(id).stream())
                 .min(Comparator.comparing((Peer peer) -> isLeaving(now, peer.id()))
                         .thenComparing(peer -> declined.contains(peer.id()))
-                        .thenComparing(peer -> hasCandidates(now, peer.id()))
+                        .thenComparing(peer -> now.hasCandidates(peer.id()))
                         .thenComparing(peer -> now.lacksBackups(peer.id()))
                         .thenComparing(Peer::isEphemeral))
                 .map(Peer::id);
@@ -111,7 +111,7 @@ record ClosingPolicy(
                 .filter(peer -> peer.isThere() && !now.voters().isMember(peer.id()))
                 .filter(peer -> !isLeaving(now, peer.id()) && !declined.contains(peer.id()))
                 .min(Comparator.comparing((Peer peer) -> now.lacksBackups(peer.id()))
-                        .thenComparing(peer -> hasCandidates(now, peer.id()))
+                        .thenComparing(peer -> now.hasCandidates(peer.id()))
                         .thenComparing(peer -> !peer.isWilling())
                         .thenComparing(VoterPolicy.preference(now, peer -> others)))
                 .map(Peer::id);
@@ -120,21 +120,17 @@ record ClosingPolicy(
     private boolean isUnfit(Situation now, VoterId learner) {
         return closing.contains(learner)
                 || isDead(now, learner)
-                || hasCandidates(now, learner)
+                || now.hasCandidates(learner)
                 || now.late().contains(learner);
     }
 
     /** No patience: a voter that is removed by mistake can be given a vote again, and a lost quorum cannot be regained. */
     private boolean isDead(Situation now, VoterId member) {
-        return silent.contains(member) || now.peer(member).filter(Peer::isThere).isEmpty();
+        return silent.contains(member) || !now.isThere(member);
     }
 
     private boolean isLeaving(Situation now, VoterId id) {
         return closing.contains(id) || now.leaving().contains(id);
-    }
-
-    private static boolean hasCandidates(Situation now, VoterId id) {
-        return now.inRollouts().contains(id.node());
     }
 
     private static Step remove(VoterId id) {

@@ -246,7 +246,7 @@ final class ClosingReconciler {
 
     /** Takes the candidates of rollouts from that node, if it has any. */
     CompletableFuture<?> withdrawCandidates(VoterId id, Situation now) {
-        return now.inRollouts().contains(id.node()) ? nodes.withdrawCandidates(id.node()) : NOTHING;
+        return now.hasCandidates(id) ? nodes.withdrawCandidates(id.node()) : NOTHING;
     }
 
     /** Rules out many nodes at once. There is no time to invite hundreds of followers, or the pods of a lost machine, one by one. */

@@ -85,6 +85,22 @@ record VoterPolicy(int target, Duration patience, boolean mayTakeHolders) {
             return peers.stream().filter(peer -> peer.id().equals(id)).findFirst();
         }
 
+        /** Whether that other node is known, and not away. */
+        boolean isThere(VoterId id) {
+            return peer(id).filter(Peer::isThere).isPresent();
+        }
+
+        /** Whether it has been away for that long, or its disk is gone. */
+        private boolean isAwayFor(Duration time, VoterId id) {
+            return isSuperseded(id)
+                    || peer(id).filter(peer -> peer.absence().compareTo(time) >= 0)
+                            .isPresent();
+        }
+
+        boolean hasCandidates(VoterId id) {
+            return inRollouts.contains(id.node());
+        }
+
         private Situation withoutRollouts() {
             return with(peers, leaving, wanted, Set.of());
         }
@@ -138,7 +154,8 @@ record VoterPolicy(int target, Duration patience, boolean mayTakeHolders) {
         if (!now.voters().isConfirmed()) {
             return Optional.empty();
         }
-        List<VoterId> dead = otherVoters(now).filter(id -> isDead(now, id)).toList();
+        List<VoterId> dead =
+                otherVoters(now).filter(id -> now.isAwayFor(patience, id)).toList();
         List<VoterId> leaving = otherVoters(now)
                 .filter(id -> now.leaving().contains(id) && !dead.contains(id))
                 .toList();
@@ -174,7 +191,7 @@ record VoterPolicy(int target, Duration patience, boolean mayTakeHolders) {
                 .filter(peer -> peer.isThere() && !now.lacksBackups(peer.id()))
                 .filter(peer -> peer.isWilling() || now.voters().isVoting(peer.id()))
                 .map(Peer::id)
-                .filter(id -> !now.inRollouts().contains(id.node())
+                .filter(id -> !now.hasCandidates(id)
                         && !now.late().contains(id)
                         && !now.pinned().isDemoted(id))
                 .min(Comparator.comparing((VoterId id) -> !now.voters().isVoting(id))
@@ -186,7 +203,7 @@ record VoterPolicy(int target, Duration patience, boolean mayTakeHolders) {
 
     /** How many voters are not given up for dead. */
     long countLiving(Situation now) {
-        return 1 + otherVoters(now).filter(id -> !isDead(now, id)).count();
+        return 1 + otherVoters(now).filter(id -> !now.isAwayFor(patience, id)).count();
     }
 
     /** The nodes that are there and do not vote. */
@@ -235,9 +252,7 @@ record VoterPolicy(int target, Duration patience, boolean mayTakeHolders) {
     }
 
     private Optional<VoterChange> seat(Situation now, VoterId newcomer, List<VoterId> dead) {
-        if (isAway(now, newcomer)
-                || isOneTooSlow(now, newcomer)
-                || now.inRollouts().contains(newcomer.node())) {
+        if (now.isAwayFor(NEWCOMER_PATIENCE, newcomer) || isOneTooSlow(now, newcomer) || now.hasCandidates(newcomer)) {
             return Optional.of(new VoterChange.Remove(newcomer));
         }
         if (!now.caughtUp().contains(newcomer)
@@ -259,20 +274,6 @@ record VoterPolicy(int target, Duration patience, boolean mayTakeHolders) {
     /** The voters other than the leader. */
     static Stream<VoterId> otherVoters(Situation now) {
         return now.voters().voting().stream().filter(id -> !id.equals(now.self()));
-    }
-
-    private boolean isDead(Situation now, VoterId voter) {
-        return now.isSuperseded(voter)
-                || now.peer(voter)
-                        .map(peer -> peer.absence().compareTo(patience) >= 0)
-                        .orElse(false);
-    }
-
-    private static boolean isAway(Situation now, VoterId newcomer) {
-        return now.isSuperseded(newcomer)
-                || now.peer(newcomer)
-                        .map(peer -> peer.absence().compareTo(NEWCOMER_PATIENCE) >= 0)
-                        .orElse(false);
     }
 
     /** Where nobody else can come, a slow one is better than none. */
@@ -310,7 +311,7 @@ record VoterPolicy(int target, Duration patience, boolean mayTakeHolders) {
         return now.peers().stream()
                 .filter(peer -> peer.isThere() && !now.voters().isMember(peer.id()))
                 .filter(peer -> !now.leaving().contains(peer.id()))
-                .filter(peer -> !now.inRollouts().contains(peer.id().node()))
+                .filter(peer -> !now.hasCandidates(peer.id()))
                 .filter(peer -> wanted.isEmpty() ? peer.isWilling() : wanted.contains(peer.id()));
     }
 

@@ -169,7 +169,7 @@ final class VoterReconciler {
         if (move != null && move.from().equals(situation.self())) {
             spread.postpone(); // a leader cannot remove itself, so the next one makes the move
             step = ledger.handOver(
-                    voter -> !situation.inRollouts().contains(voter.node()) && !situation.lacksBackups(voter),
+                    voter -> !situation.hasCandidates(voter) && !situation.lacksBackups(voter),
                     ClosingReconciler.HANDOVER_MAX);
             return;
         } else if (move != null) {

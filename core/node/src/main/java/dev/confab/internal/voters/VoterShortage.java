@@ -90,7 +90,7 @@ final class VoterShortage {
     }
 
     private String reason(VoterPolicy.Peer peer, VoterPolicy.Situation now) {
-        if (now.inRollouts().contains(peer.id().node())) {
+        if (now.hasCandidates(peer.id())) {
             return "it has the candidates of a rollout; promote or abort that";
         } else if (now.late().contains(peer.id())) {
             return "it does not catch up; check its disk and network";

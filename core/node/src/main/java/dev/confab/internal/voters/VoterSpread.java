@@ -93,7 +93,7 @@ final class VoterSpread {
                         .filter(peer -> peer.isThere() && peer.isWilling())
                         .isPresent()
                 && !now.late().contains(to)
-                && !now.inRollouts().contains(to.node())
+                && !now.hasCandidates(to)
                 && !now.pinned().isPromoted(move.from());
     }
 
@@ -109,8 +109,7 @@ final class VoterSpread {
     private static boolean isUndisturbed(Situation now) {
         return now.leaving().isEmpty()
                 && now.wanted().isEmpty()
-                && VoterPolicy.otherVoters(now)
-                        .allMatch(voter -> now.peer(voter).filter(Peer::isThere).isPresent());
+                && VoterPolicy.otherVoters(now).allMatch(now::isThere);
     }
 
     /** The best first. */
@@ -130,7 +129,7 @@ final class VoterSpread {
     }
 
     private Optional<String> obstacle(Peer to, Situation now, long nowNanos) {
-        if (now.inRollouts().contains(to.id().node())) {
+        if (now.hasCandidates(to.id())) {
             return Optional.of("it has the candidates of a rollout; promote or abort that");
         } else if (!to.isWilling()) {
             return Optional.of("it refused the vote, or was too slow; promote it to see why");
