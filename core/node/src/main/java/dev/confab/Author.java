@@ -5,7 +5,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.frontend.AuthorAccess;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.NameRules;
-import dev.confab.internal.voters.VoterAdmin;
+import dev.confab.internal.voters.VoterChangeRequest;
 import dev.confab.model.Limit;
 import dev.confab.model.Outcome;
 import dev.confab.model.Pending;
@@ -115,22 +115,22 @@ public final class Author {
 
     /** As {@link Confab#promote}, for this author. */
     public CompletableFuture<Void> promote(String node) {
-        return context.answer(by -> voters().promote(PeerId.of(node), by, context.deadline()));
+        return ask(VoterChangeRequest.Kind.PROMOTE, node);
     }
 
     /** As {@link Confab#demote}, for this author. */
     public CompletableFuture<Void> demote(String node) {
-        return context.answer(by -> voters().demote(PeerId.of(node), by, context.deadline()));
+        return ask(VoterChangeRequest.Kind.DEMOTE, node);
     }
 
     /** As {@link Confab#transferLeadership}, for this author. */
     public CompletableFuture<Void> transferLeadership(String node) {
-        return context.answer(by -> voters().transferLeadership(PeerId.of(node), by, context.deadline()));
+        return ask(VoterChangeRequest.Kind.LEAD, node);
     }
 
     /** As {@link Confab#upgradeRules}, for this author. */
     public CompletableFuture<Void> upgradeRules() {
-        return context.answer(by -> voters().upgradeRules(by, context.deadline()));
+        return context.answer(by -> context.node().voterAdmin().upgradeRules(by, context.deadline()));
     }
 
     /** As {@link Confab#changeLimit}, for this author. */
@@ -139,8 +139,9 @@ public final class Author {
         return context.answer(by -> context.node().write(by, change, context.deadline()));
     }
 
-    private VoterAdmin voters() {
-        return context.node().voterAdmin();
+    private CompletableFuture<Void> ask(VoterChangeRequest.Kind kind, String node) {
+        return context.answer(by ->
+                context.node().voterAdmin().ask(new VoterChangeRequest(kind, PeerId.of(node)), by, context.deadline()));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.confab.internal.voters;
 
-import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.local.PendingFutures;
 import dev.confab.internal.write.Requester;
@@ -17,19 +16,9 @@ import java.util.function.Supplier;
 public record VoterAdmin(
         Writer writer, VoterChangeRequests changes, RulesUpgrade rulesUpgrade, PendingFutures pendingFutures) {
 
-    /** Makes that node a voter. */
-    public CompletableFuture<Void> promote(PeerId node, Requester by, Duration deadline) {
-        return ask(new VoterChangeRequest(VoterChangeRequest.Kind.PROMOTE, node), by, deadline);
-    }
-
-    /** Takes the vote from that node. */
-    public CompletableFuture<Void> demote(PeerId node, Requester by, Duration deadline) {
-        return ask(new VoterChangeRequest(VoterChangeRequest.Kind.DEMOTE, node), by, deadline);
-    }
-
-    /** Lets that voter lead. */
-    public CompletableFuture<Void> transferLeadership(PeerId node, Requester by, Duration deadline) {
-        return ask(new VoterChangeRequest(VoterChangeRequest.Kind.LEAD, node), by, deadline);
+    /** Asks for that change of a vote or of the leader. */
+    public CompletableFuture<Void> ask(VoterChangeRequest request, Requester by, Duration deadline) {
+        return pendingFutures.of(askLeader(() -> changes.ask(request, by.token()), deadline));
     }
 
     /** Upgrades the cluster to the newest rules that this node supports; its own copy has them when the future completes. */
@@ -45,10 +34,6 @@ public record VoterAdmin(
     /** Whoever waits hears that this node was closed. Idempotent. */
     public void close() {
         pendingFutures.close();
-    }
-
-    private CompletableFuture<Void> ask(VoterChangeRequest request, Requester by, Duration deadline) {
-        return pendingFutures.of(askLeader(() -> changes.ask(request, by.token()), deadline));
     }
 
     /**
