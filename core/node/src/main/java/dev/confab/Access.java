@@ -11,6 +11,7 @@ import dev.confab.access.Right;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.permissions.Permissions;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.state.access.Ongoing;
@@ -64,14 +65,14 @@ public final class Access {
             permissions.lastAdministrator(principal, namespace).ifPresent(Access::warn);
         }
         warnOfMismatch(principal);
-        return context.answer(by -> write(by, grant));
+        return context.answer(by -> write(by, Rules.GRANTS, grant));
     }
 
     /** Lets the principal read that namespace, but none below it: see {@link ExactRead}. {@link #revoke} takes it back. Needs the rules of 0.4.0. */
     public CompletableFuture<Outcome> grantExactRead(String principal, String namespace) {
         Command grant = Grants.grant(new ExactRead(Permissions.normalized(principal), namespace));
         warnOfMismatch(principal);
-        return context.answer(by -> writeForTenants(by, grant));
+        return context.answer(by -> write(by, Rules.TENANTS, grant));
     }
 
     /** All exact reads as this node has them. Neither {@link #grants} nor {@link #explain} has them. */
@@ -85,7 +86,7 @@ public final class Access {
      */
     public CompletableFuture<Outcome> quota(String prefix, Quota quota) {
         Command set = Quotas.set(prefix, Objects.requireNonNull(quota, "quota"));
-        return node.calls().answer(() -> context.request(by -> writeForTenants(by, set)), outcome -> {
+        return node.calls().answer(() -> context.request(by -> write(by, Rules.TENANTS, set)), outcome -> {
             permissions.newlyOverbooked().forEach(Access::warn);
             return outcome;
         });
@@ -94,7 +95,7 @@ public final class Access {
     /** Takes back {@link #quota}. */
     public CompletableFuture<Outcome> removeQuota(String prefix) {
         Command remove = Quotas.set(prefix, null);
-        return context.answer(by -> writeForTenants(by, remove));
+        return context.answer(by -> write(by, Rules.TENANTS, remove));
     }
 
     /** All quotas with their use as this node has them, sorted by prefix. */
@@ -104,10 +105,6 @@ public final class Access {
                 .map(each -> new QuotaUse(
                         each.getKey(), each.getValue(), Census.use(state, each.getKey(), permissions.now())))
                 .toList();
-    }
-
-    private CompletableFuture<Outcome> writeForTenants(Requester by, Command command) {
-        return permissions.requireTenantRules(context.deadline(), () -> node.write(by, command, context.deadline()));
     }
 
     private void warnOfMismatch(String principal) {
@@ -131,7 +128,7 @@ public final class Access {
         permissions.lastAdministrator(normalized, namespace).ifPresent(Access::warn);
         return node.calls()
                 .answer(
-                        () -> context.request(by -> write(by, revoke)),
+                        () -> context.request(by -> write(by, Rules.GRANTS, revoke)),
                         outcome -> revocation(outcome, normalized, namespace));
     }
 
@@ -150,7 +147,7 @@ public final class Access {
 
     /** Allows everything, and counts in {@link #denials} what would be denied. Needs {@link Right#ADMIN} on everything. */
     public CompletableFuture<Outcome> observe() {
-        return context.answer(by -> write(by, Grants.setMode(AccessMode.OBSERVING)));
+        return context.answer(by -> write(by, Rules.GRANTS, Grants.setMode(AccessMode.OBSERVING)));
     }
 
     /**
@@ -160,12 +157,12 @@ public final class Access {
     public CompletableFuture<Outcome> enforce() {
         return context.answer(by -> permissions
                 .requireSameVoterOptions(context.deadline())
-                .thenCompose(equal -> write(by, Grants.setMode(AccessMode.ENFORCING))));
+                .thenCompose(equal -> write(by, Rules.GRANTS, Grants.setMode(AccessMode.ENFORCING))));
     }
 
     /** Allows everything, as in a new cluster; the grants are kept. Needs {@link Right#ADMIN} on everything. */
     public CompletableFuture<Outcome> turnOff() {
-        return context.answer(by -> write(by, Grants.setMode(AccessMode.OFF)));
+        return context.answer(by -> write(by, Rules.GRANTS, Grants.setMode(AccessMode.OFF)));
     }
 
     /** The mode, as far as this node knows. */
@@ -197,8 +194,8 @@ public final class Access {
         return context.answer(by -> permissions.principals(by.token(), context.deadline()));
     }
 
-    private CompletableFuture<Outcome> write(Requester by, Command command) {
-        return permissions.requireGrantRules(context.deadline(), () -> node.write(by, command, context.deadline()));
+    private CompletableFuture<Outcome> write(Requester by, int rules, Command command) {
+        return permissions.requireRules(rules, context.deadline(), () -> node.write(by, command, context.deadline()));
     }
 
     @Override

@@ -134,14 +134,9 @@ public final class Permissions {
         });
     }
 
-    /** Makes the call if the cluster's rules have grants; asks the leader only if they have none as far as this node knows. */
-    public <T> CompletableFuture<T> requireGrantRules(Duration deadline, Supplier<CompletableFuture<T>> call) {
-        return rules() >= Rules.GRANTS ? call.get() : afterSync(deadline, call);
-    }
-
-    /** As {@link #requireGrantRules}, for quotas and exact reads. */
-    public <T> CompletableFuture<T> requireTenantRules(Duration deadline, Supplier<CompletableFuture<T>> call) {
-        return rules() >= Rules.TENANTS ? call.get() : afterSync(Rules.TENANTS, deadline, call);
+    /** Makes the call if the cluster has that version of the rules; asks the leader only if it has not as far as this node knows. */
+    public <T> CompletableFuture<T> requireRules(int needed, Duration deadline, Supplier<CompletableFuture<T>> call) {
+        return rules() >= needed ? call.get() : afterSync(needed, deadline, call);
     }
 
     /** Has the leader count and log a write that this node has denied itself. Does not wait. */
