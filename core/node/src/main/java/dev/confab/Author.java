@@ -47,7 +47,7 @@ public final class Author {
 
             @Override
             public CompletableFuture<Outcome> write(Author author, Command.Assign command) {
-                return author.context.node().calls().answer(() -> author.context.write(command));
+                return author.context.commit(command);
             }
         });
     }
@@ -80,7 +80,7 @@ public final class Author {
 
     /** As {@link Confab#rollback}, for this author. */
     public Rollback rollback() {
-        return new Rollback(context.node(), context);
+        return new Rollback(context);
     }
 
     /** As {@link Confab#rollout()}, for this author. */
@@ -135,8 +135,7 @@ public final class Author {
 
     /** As {@link Confab#changeLimit}, for this author. */
     public CompletableFuture<Outcome> changeLimit(Limit limit, long max) {
-        Command change = new Command.ChangeLimits(new TreeMap<>(Map.of(limit, max)));
-        return context.answer(by -> context.node().write(by, change, context.deadline()));
+        return context.commit(new Command.ChangeLimits(new TreeMap<>(Map.of(limit, max))));
     }
 
     private CompletableFuture<Void> ask(VoterChangeRequest.Kind kind, String node) {

@@ -7,10 +7,8 @@ import dev.confab.history.Comparison;
 import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
 import dev.confab.history.PastView;
-import dev.confab.internal.node.Node;
 import dev.confab.internal.replica.CandidateOverlay;
 import dev.confab.internal.replica.Layers;
-import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.EntryTable;
 import dev.confab.internal.state.KeyOrder;
@@ -52,8 +50,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfigMap extends ConfigView {
 
-    private final Node node;
-    private final Replica replica;
     private final CandidateOverlay readableState;
     private final Labels labels;
     private final String name;
@@ -71,10 +67,8 @@ public final class ConfigMap extends ConfigView {
         }
     }
 
-    private ConfigMap(Node node, String name, WriteContext context, @Nullable Duration bound) {
-        super(node, Layers.of(name));
-        this.node = node;
-        this.replica = node.replica();
+    private ConfigMap(String name, WriteContext context, @Nullable Duration bound) {
+        super(context.node(), Layers.of(name));
         this.readableState = node.reads().readableState();
         this.labels = new Labels(node, name);
         this.name = name;
@@ -85,7 +79,7 @@ public final class ConfigMap extends ConfigView {
 
     static ConfigMap of(WriteContext context, String name) {
         requireNamespace(name);
-        return new ConfigMap(context.node(), name, context, null);
+        return new ConfigMap(name, context, null);
     }
 
     @Override
@@ -95,17 +89,17 @@ public final class ConfigMap extends ConfigView {
 
     /** Returns this map, writing on behalf of that author. Default: the node's name. */
     public ConfigMap as(String newAuthor) {
-        return new ConfigMap(node, name, context.as(newAuthor), bound);
+        return new ConfigMap(name, context.as(newAuthor), bound);
     }
 
     /** Returns this map, giving that reason with each write. */
     public ConfigMap because(String newReason) {
-        return new ConfigMap(node, name, context.because(newReason), bound);
+        return new ConfigMap(name, context.because(newReason), bound);
     }
 
     /** Returns this map, its writes taking at most that long, as {@link ConfabOptions.Builder#writeDeadline} counts it. */
     public ConfigMap within(Duration newDeadline) {
-        return new ConfigMap(node, name, context.within(newDeadline), bound);
+        return new ConfigMap(name, context.within(newDeadline), bound);
     }
 
     /**
@@ -119,7 +113,7 @@ public final class ConfigMap extends ConfigView {
         if (ageMax.isNegative() || ageMax.isZero()) {
             throw new IllegalArgumentException("the age of a view must be > 0, was " + ageMax);
         }
-        return new ConfigMap(node, name, context, ageMax);
+        return new ConfigMap(name, context, ageMax);
     }
 
     @Override
@@ -248,7 +242,7 @@ public final class ConfigMap extends ConfigView {
     public CompletableFuture<ImportResult> importValues(Map<String, String> values, ImportMode mode) {
         NamespaceImport imported = new NamespaceImport(node, name, mode, values);
         return node.calls()
-                .answer(() -> imported.write(context), outcome -> ImportResult.of(replica, outcome, imported));
+                .answer(() -> imported.write(context), outcome -> ImportResult.of(node.replica(), outcome, imported));
     }
 
     /**
@@ -258,7 +252,7 @@ public final class ConfigMap extends ConfigView {
      * @return a future of {@code Committed}, {@code Unchanged} or {@code Conflict}
      */
     public CompletableFuture<Outcome> importIfRevision(Map<String, String> values, ImportMode mode, long revision) {
-        return write(new NamespaceImport(node, name, mode, values).commandIf(revision));
+        return context.commit(new NamespaceImport(node, name, mode, values).commandIf(revision));
     }
 
     /** What an import of that file would change if it were committed now. Writes nothing. */
@@ -349,7 +343,7 @@ public final class ConfigMap extends ConfigView {
      * @throws dev.confab.replica.BoundExceededException where the namespace has {@value Labels#LABELS_MAX} labels already
      */
     public CompletableFuture<Outcome> label(String label, long revision) {
-        return write(labels.add(label, revision));
+        return context.commit(labels.add(label, revision));
     }
 
     /**
@@ -358,12 +352,12 @@ public final class ConfigMap extends ConfigView {
      * @return a future of {@code Committed}, or of {@code Conflict} where it marks another, or is gone: see {@link #labels}
      */
     public CompletableFuture<Outcome> moveLabel(String label, long expectedRevision, long newRevision) {
-        return labels.move(label, expectedRevision, newRevision, this::write);
+        return labels.move(label, expectedRevision, newRevision, context);
     }
 
     /** Removes a label; the outcome is {@code Unchanged} where it does not exist. */
     public CompletableFuture<Outcome> removeLabel(String label) {
-        return write(labels.remove(label));
+        return context.commit(labels.remove(label));
     }
 
     /** The labels of this namespace by name, and the revisions that they mark, as far as this node sees. */
@@ -373,7 +367,7 @@ public final class ConfigMap extends ConfigView {
 
     /** Begins a rollback of this namespace, by this author and for this reason; say {@code to(...)} and {@code commit()}. */
     public Rollback rollback() {
-        return new Rollback(node, context).namespace(name);
+        return new Rollback(context).namespace(name);
     }
 
     /**
@@ -410,12 +404,8 @@ public final class ConfigMap extends ConfigView {
         return node.calls().answer(() -> context.write(command).thenApply(Writes::committed));
     }
 
-    private CompletableFuture<Outcome> write(Command command) {
-        return node.calls().answer(() -> context.write(command));
-    }
-
     private CompletableFuture<Outcome> update(List<Condition> conditions, Operation operation, boolean onlyIfChanged) {
-        return write(new Command.Update(conditions, List.of(operation), onlyIfChanged));
+        return context.commit(new Command.Update(conditions, List.of(operation), onlyIfChanged));
     }
 
     private @Nullable String readable(String key) {

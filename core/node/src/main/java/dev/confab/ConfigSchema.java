@@ -1,6 +1,5 @@
 package dev.confab;
 
-import dev.confab.internal.node.Node;
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
@@ -36,15 +35,12 @@ import java.util.stream.Stream;
  */
 public final class ConfigSchema {
 
-    private final Node node;
     private final String namespace;
     private final WriteContext context;
     private final boolean isForced;
     private final List<Condition> conditions;
 
-    private ConfigSchema(
-            Node node, String namespace, WriteContext context, boolean isForced, List<Condition> conditions) {
-        this.node = node;
+    private ConfigSchema(String namespace, WriteContext context, boolean isForced, List<Condition> conditions) {
         this.namespace = namespace;
         this.context = context;
         this.isForced = isForced;
@@ -53,33 +49,33 @@ public final class ConfigSchema {
 
     static ConfigSchema of(WriteContext context, String namespace) {
         ConfigView.requireNamespace(namespace);
-        return new ConfigSchema(context.node(), namespace, context, false, List.of());
+        return new ConfigSchema(namespace, context, false, List.of());
     }
 
     /** Returns these rules, changed on behalf of that author. Default: the node's name. */
     public ConfigSchema as(String newAuthor) {
-        return new ConfigSchema(node, namespace, context.as(newAuthor), isForced, conditions);
+        return new ConfigSchema(namespace, context.as(newAuthor), isForced, conditions);
     }
 
     /** Returns these rules, changed for that reason. */
     public ConfigSchema because(String newReason) {
-        return new ConfigSchema(node, namespace, context.because(newReason), isForced, conditions);
+        return new ConfigSchema(namespace, context.because(newReason), isForced, conditions);
     }
 
     /** Returns these rules, a change of them taking at most that long. */
     public ConfigSchema within(Duration newDeadline) {
-        return new ConfigSchema(node, namespace, context.within(newDeadline), isForced, conditions);
+        return new ConfigSchema(namespace, context.within(newDeadline), isForced, conditions);
     }
 
     /** Returns these rules, changed though present values break the new ones; what they break is in the {@link SchemaChange}. */
     public ConfigSchema force() {
-        return new ConfigSchema(node, namespace, context, true, conditions);
+        return new ConfigSchema(namespace, context, true, conditions);
     }
 
     /** Returns a handle whose writes end in a conflict if a rule was set or removed after that revision. */
     public ConfigSchema ifRevision(long revision) {
         Condition unchanged = new Condition.Unchanged(SystemNamespaces.schema(namespace), revision);
-        return new ConfigSchema(node, namespace, context, isForced, List.of(unchanged));
+        return new ConfigSchema(namespace, context, isForced, List.of(unchanged));
     }
 
     /** The present rules, sorted by what they are about; those that this release cannot read are left out. */
@@ -107,7 +103,7 @@ public final class ConfigSchema {
 
     /** What the present values break, at most the first hundred; checks all of them, on this node. Under a sealed prefix a value that this node cannot decrypt is listed too. */
     public List<Violation> breaches() {
-        return node.writes().breaches(namespace, context.encryption()).listed();
+        return context.node().writes().breaches(namespace, context.encryption()).listed();
     }
 
     /** Adds these rules, or puts them in the place of those about the same, all as one commit. */
@@ -144,17 +140,17 @@ public final class ConfigSchema {
         return "ConfigSchema[" + namespace + ", " + rules().size() + " rules]";
     }
 
-    private CompletableFuture<SchemaChange> change(Stream<? extends Operation> operations) {
+    private CompletableFuture<SchemaChange> change(Stream<Operation> operations) {
         Command command = command(operations);
-        return node.calls()
+        return context.node()
+                .calls()
                 .answer(
                         () -> context.write(command),
                         outcome -> new SchemaChange(outcome, isForced ? breaches() : List.of()));
     }
 
-    private Command command(Stream<? extends Operation> operations) {
-        List<Operation> all = operations.<Operation>map(operation -> operation).toList();
-        return new Command.Checked(new Command.Update(conditions, all, true), List.of(), isForced);
+    private Command command(Stream<Operation> operations) {
+        return new Command.Checked(new Command.Update(conditions, operations.toList(), true), List.of(), isForced);
     }
 
     private Stream<Operation> puts(Rule... rules) {
@@ -177,6 +173,6 @@ public final class ConfigSchema {
     }
 
     private Schema schema() {
-        return node.reads().readableState().state().schemaOf(namespace);
+        return context.node().reads().readableState().state().schemaOf(namespace);
     }
 }

@@ -26,8 +26,8 @@ import java.util.SortedMap;
  */
 public abstract sealed class ConfigView permits ConfigMap, LayeredMap {
 
-    private final Node node;
-    private final Layers layers;
+    final Node node;
+    final Layers layers;
 
     ConfigView(Node node, Layers layers) {
         this.node = node;

@@ -64,7 +64,7 @@ final class Labels {
     }
 
     /** A label that marks another revision than expected has moved: what this node sees of it is the answer. */
-    CompletableFuture<Outcome> move(String name, long expected, long revision, Writing writing) {
+    CompletableFuture<Outcome> move(String name, long expected, long revision, WriteContext context) {
         requireName(name);
         requireReadable(revision);
         State state = state();
@@ -74,7 +74,7 @@ final class Labels {
             Condition before = new Condition.Version(where, name, Math.max(1, version - 1));
             return CompletableFuture.completedFuture(new Outcome.Conflict(state.revision(), before, version));
         }
-        return writing.write(put(name, label.version(), revision));
+        return context.commit(put(name, label.version(), revision));
     }
 
     private Command put(String name, long version, long revision) {
@@ -86,11 +86,6 @@ final class Labels {
 
     Command remove(String name) {
         return new Command.Update(List.of(), List.of(new Operation.Remove(where, requireName(name))), false);
-    }
-
-    /** How a write goes on. */
-    interface Writing {
-        CompletableFuture<Outcome> write(Command command);
     }
 
     /** A label of what nobody can read any more would be a promise that is broken already. */

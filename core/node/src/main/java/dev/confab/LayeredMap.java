@@ -23,14 +23,10 @@ public final class LayeredMap extends ConfigView {
     /** The lowest layer of {@link Confab#layered}. */
     public static final String GLOBAL = "global";
 
-    private final Node node;
-    private final Layers layers;
     private final LayeredView view;
 
     private LayeredMap(Node node, Layers layers) {
         super(node, layers);
-        this.node = node;
-        this.layers = layers;
         this.view = node.reads().views().of(layers);
     }
 

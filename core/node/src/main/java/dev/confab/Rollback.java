@@ -59,8 +59,8 @@ public final class Rollback {
     private long unchangedSince = -1;
     private WriteContext context;
 
-    Rollback(Node node, WriteContext context) {
-        this.node = node;
+    Rollback(WriteContext context) {
+        this.node = context.node();
         this.context = context;
     }
 

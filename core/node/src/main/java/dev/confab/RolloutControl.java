@@ -100,7 +100,7 @@ public final class RolloutControl {
     }
 
     private CompletableFuture<Outcome> write(RolloutAction action) {
-        return context.node().calls().answer(() -> context.write(Command.ControlRollout.byHand(id, action)));
+        return context.commit(Command.ControlRollout.byHand(id, action));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.confab;
 
-import dev.confab.internal.node.Node;
 import dev.confab.internal.state.seal.Prefixes;
 import dev.confab.sealing.PublicSealKey;
 import java.nio.file.Path;
@@ -14,12 +13,10 @@ import java.util.concurrent.CompletableFuture;
 public final class Sealing {
 
     private final WriteContext context;
-    private final Node node;
     private final String prefix;
 
     Sealing(WriteContext context, String prefix) {
         this.context = context;
-        this.node = context.node();
         this.prefix = Prefixes.require(prefix);
     }
 
@@ -44,7 +41,7 @@ public final class Sealing {
      * @throws IllegalArgumentException if it is a weak key, to which nothing can be encrypted
      */
     public CompletableFuture<SealResult> to(PublicSealKey key) {
-        PrefixSealer sealer = new PrefixSealer(node, prefix, Objects.requireNonNull(key, "key"));
+        PrefixSealer sealer = new PrefixSealer(context.node(), prefix, Objects.requireNonNull(key, "key"));
         return context.answer(by -> sealer.seal(by, context.deadline()));
     }
 

@@ -1,7 +1,6 @@
 package dev.confab;
 
 import dev.confab.history.Comparison;
-import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.Namespace;
@@ -31,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Transaction {
 
-    private final Node node;
     private final List<Condition> conditions = new ArrayList<>();
     private final List<Operation> operations = new ArrayList<>();
     private WriteContext context;
@@ -39,7 +37,6 @@ public final class Transaction {
     private @Nullable Instant effectiveAt;
 
     Transaction(WriteContext context) {
-        this.node = context.node();
         this.context = context;
     }
 
@@ -170,13 +167,12 @@ public final class Transaction {
      * @throws IllegalStateException where it takes effect later and also cancels something, or asks for {@link #onlyIfChanged}
      */
     public CompletableFuture<Outcome> commit() {
-        Command command = command();
-        return node.calls().answer(() -> context.write(command));
+        return context.commit(command());
     }
 
     /** Gives the keys that order. It writes only the records that differ, on condition that the order is unchanged. */
     void arrange(String namespace, List<String> keys) {
-        State state = node.replica().state();
+        State state = context.node().replica().state();
         if (state.settings().version() < Rules.ORDER) {
             throw new RulesUpgradeRequiredException(
                     Rules.ORDER, state.settings().version());

@@ -78,6 +78,11 @@ record WriteContext(
         return request(by -> node.writes().write(by, command, deadline, encryption()));
     }
 
+    /** As {@link #write}, with a future for the application. */
+    CompletableFuture<Outcome> commit(Command command) {
+        return node.calls().answer(() -> write(command));
+    }
+
     /**
      * Gets the token and makes the call, all of whose steps use that token. Call it on the application's thread, since the credential is its
      * code. What that throws fails the future.
