@@ -130,9 +130,7 @@ public final class ConfigMap extends ConfigView {
 
     @Override
     public Optional<VersionedValue> versioned(String key) {
-        if (bound != null) {
-            requireYoungerThan(bound);
-        }
+        requireWithinBound();
         Optional<VersionedValue> shown =
                 readableState.state().stable().namespace(name).get(key);
         return node.reads().unopened(name, key).or(() -> shown);
@@ -257,9 +255,7 @@ public final class ConfigMap extends ConfigView {
 
     /** What an import of that file would change if it were committed now. Writes nothing. */
     public Difference previewImport(Path file, ImportMode mode, String... profiles) {
-        if (bound != null) {
-            requireYoungerThan(bound);
-        }
+        requireWithinBound();
         return new NamespaceImport(node, name, mode, read(file, mode, FormatLimits.DEFAULTS, profiles))
                 .preview(node.reads().stableState(), context);
     }
@@ -430,7 +426,7 @@ public final class ConfigMap extends ConfigView {
     /** A bounded view keeps none, so that it comes here each time; the state is read after the age, and can only be newer. */
     private View look(State state) {
         if (bound != null) {
-            requireYoungerThan(bound);
+            requireWithinBound();
             return View.of(readableState.state(), name);
         }
         View seen = View.of(state, name);
@@ -440,16 +436,17 @@ public final class ConfigMap extends ConfigView {
 
     /** As stored, without candidates: what writes compare with, and replace. */
     private State stable() {
-        if (bound != null) {
-            requireYoungerThan(bound);
-        }
+        requireWithinBound();
         return node.reads().stableState();
     }
 
-    private void requireYoungerThan(Duration ageMax) {
+    private void requireWithinBound() {
+        if (bound == null) {
+            return;
+        }
         Optional<Duration> age = node.nodeHealth().viewAge();
-        if (age.filter(known -> known.compareTo(ageMax) <= 0).isEmpty()) {
-            throw StaleViewException.olderThan(ageMax, age);
+        if (age.filter(known -> known.compareTo(bound) <= 0).isEmpty()) {
+            throw StaleViewException.olderThan(bound, age);
         }
     }
 }
