@@ -18,35 +18,42 @@ import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.ToDoubleFunction;
 
-/** All metrics of a node: what they are called and what they mean. Where the values come from is in {@link NodeValues}. */
+/** All metrics of a node: what they are called and what they mean. Values that take a calculation come from {@link NodeValues}. */
 final class MetricList {
 
+    private final Node node;
+    private final NodeValues values;
     private final List<Metric> metrics = new ArrayList<>();
 
-    private MetricList() {}
+    private MetricList(Node node) {
+        this.node = node;
+        this.values = new NodeValues(node);
+    }
 
     static List<Metric> of(Node node) {
-        NodeValues values = new NodeValues(node);
-        MetricList list = new MetricList();
-        list.addInfo(values);
-        list.addAgreement(values);
-        list.addSpread(values);
-        list.addWrites(node.writeTotals());
-        list.addConfiguration(values);
-        list.addProblems(values);
-        list.addBackups(values);
-        list.addCertificates(values);
+        MetricList list = new MetricList(node);
+        list.addInfo();
+        list.addAgreement();
+        list.addSpread();
+        list.addWrites(node.writes().totals());
+        list.addConfiguration();
+        list.addProblems();
+        list.addBackups();
+        list.addCertificates();
         return List.copyOf(list.metrics);
     }
 
-    private void addInfo(NodeValues values) {
+    private void addInfo() {
         Sample info = new Sample(values.info(), () -> 1);
         metrics.add(new Metric(
                 "confab_info", Metric.Type.GAUGE, "Always 1; the labels say which node this is.", List.of(info)));
     }
 
-    private void addAgreement(NodeValues values) {
-        gauge("confab_revision", "Revision of this node's view.", values::revision);
+    private void addAgreement() {
+        gauge(
+                "confab_revision",
+                "Revision of this node's view.",
+                () -> node.reads().position().revision());
         gauge("confab_voters", "Voters that are alive; 0 on nodes that do not vote.", values::livingVoters);
         gauge(
                 "confab_leader_known",
@@ -59,10 +66,10 @@ final class MetricList {
                 "level",
                 Location.Level.values(),
                 level -> number(values.survives(level)));
-        counter("confab_leader_changes_total", "How often the leader changed.", values::leaderChanges);
+        counter("confab_leader_changes_total", "How often the leader changed.", node::leaderChanges);
     }
 
-    private void addSpread(NodeValues values) {
+    private void addSpread() {
         gauge(
                 "confab_view_age_seconds",
                 "How old this node's view is at most; +Inf before anybody has confirmed it.",
@@ -73,7 +80,7 @@ final class MetricList {
                 "Connection state of this node: 1 for the current state.",
                 "state",
                 Connection.values(),
-                state -> number(values.isConnection(state)));
+                state -> number(node.nodeHealth().connection() == state));
         addEach(
                 "confab_members",
                 Metric.Type.GAUGE,
@@ -88,7 +95,7 @@ final class MetricList {
         counter(
                 "confab_commits_applied_total",
                 "Commits that this node applied; those in a snapshot do not count.",
-                values::appliedCommits);
+                node.replica()::appliedCommits);
     }
 
     private void addWrites(WriteTotals writes) {
@@ -106,7 +113,7 @@ final class MetricList {
                 () -> writes.calls().nanos());
     }
 
-    private void addConfiguration(NodeValues values) {
+    private void addConfiguration() {
         summary(
                 "confab_listener_seconds",
                 "How long listeners of keys, namespaces, layers and settings took.",
@@ -119,11 +126,11 @@ final class MetricList {
         gauge(
                 "confab_rejected_values",
                 "Values that settings or Spring beans currently reject.",
-                values::rejectedValues);
+                () -> node.reads().settings().rejected().size());
         gauge(
                 "confab_undecryptable_values",
                 "Sealed values that this node cannot decrypt although it has a key for their prefix.",
-                values::unopenedValues);
+                node.reads()::unopenedCount);
         gauge(
                 "confab_pending_restart_keys",
                 "Changed keys for which Spring beans need a restart.",
@@ -135,10 +142,13 @@ final class MetricList {
                 "phase",
                 RolloutPhase.values(),
                 values::rollouts);
-        gauge("confab_store_bytes", "Bytes of all keys and values.", values::storeBytes);
+        gauge(
+                "confab_store_bytes",
+                "Bytes of all keys and values.",
+                () -> node.replica().state().bytes());
     }
 
-    private void addProblems(NodeValues values) {
+    private void addProblems() {
         gauge(
                 "confab_pending_overdue_seconds",
                 "For how long the first scheduled change, or the end of a temporary value, is overdue.",
@@ -146,11 +156,11 @@ final class MetricList {
         gauge(
                 "confab_disk_failing",
                 "Whether this node could not write to its disk, or needed files were deleted.",
-                () -> number(values.isDiskFailing()));
+                () -> number(node.nodeHealth().isDiskFailing()));
         gauge(
                 "confab_impaired",
                 "Whether this node is healing after a shortage, has a stalled thread, or has failed for good.",
-                () -> number(values.node().nodeHealth().isImpaired()));
+                () -> number(node.nodeHealth().isImpaired()));
         addEach(
                 "confab_rejected_datagrams_total",
                 Metric.Type.COUNTER,
@@ -160,7 +170,7 @@ final class MetricList {
                 values::rejections);
     }
 
-    private void addBackups(NodeValues values) {
+    private void addBackups() {
         gauge(
                 "confab_backup_age_seconds",
                 "Age of the newest automatic backup, which grows while nothing changes; +Inf if there is none.",
@@ -172,10 +182,10 @@ final class MetricList {
         gauge(
                 "confab_backup_failing",
                 "Whether this node has a problem with automatic backups.",
-                () -> number(values.areBackupsFailing()));
+                () -> number(node.areBackupsFailing()));
     }
 
-    private void addCertificates(NodeValues values) {
+    private void addCertificates() {
         metrics.add(new Metric(
                 "confab_certificate_expiry_seconds",
                 Metric.Type.GAUGE,

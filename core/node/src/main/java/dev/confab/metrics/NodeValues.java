@@ -37,10 +37,6 @@ record NodeValues(Node node) {
                 "version", version == null ? "unknown" : version); // not out of the published jar
     }
 
-    double revision() {
-        return node.reads().position().revision();
-    }
-
     double livingVoters() {
         List<PeerId> voters = isVoting() ? node.cluster().voters() : List.of();
         long gone = node.cluster().peers().stream()
@@ -63,17 +59,9 @@ record NodeValues(Node node) {
         return node.cluster().isVoter() && node.nodeHealth().connection() != Connection.CLOSED;
     }
 
-    double leaderChanges() {
-        return node.leaderChanges();
-    }
-
     /** Infinite where nothing is known of it, so that an alert for old views does not miss that. */
     double viewAgeSeconds() {
         return node.nodeHealth().viewAge().map(NodeValues::seconds).orElse(Double.POSITIVE_INFINITY);
-    }
-
-    boolean isConnection(Connection state) {
-        return node.nodeHealth().connection() == state;
     }
 
     double members(MemberState state) {
@@ -94,21 +82,9 @@ record NodeValues(Node node) {
                 .orElse(0);
     }
 
-    double appliedCommits() {
-        return node.replica().appliedCommits();
-    }
-
     double ofListeners(ToLongFunction<CallTotals> total) {
         return total.applyAsLong(node.reads().watches().listenerCalls())
                 + total.applyAsLong(node.reads().settings().listenerCalls());
-    }
-
-    double rejectedValues() {
-        return node.reads().settings().rejected().size();
-    }
-
-    double unopenedValues() {
-        return node.reads().unopenedCount();
     }
 
     double pendingRestartKeys() {
@@ -125,17 +101,9 @@ record NodeValues(Node node) {
                 .stream().filter(rollout -> rollout.progress().phase() == phase).count();
     }
 
-    double storeBytes() {
-        return node.replica().state().bytes();
-    }
-
     double overdueSeconds() {
         OptionalLong due = ScheduleIndex.of(node.replica().state()).firstDueMillis();
         return due.isPresent() ? seconds(node.wallTimeSince(Instant.ofEpochMilli(due.getAsLong()))) : 0;
-    }
-
-    boolean isDiskFailing() {
-        return node.nodeHealth().isDiskFailing();
     }
 
     double backupAgeSeconds() {
@@ -147,10 +115,6 @@ record NodeValues(Node node) {
 
     double backupLagSeconds() {
         return node.backups().map(Backups::lag).map(NodeValues::seconds).orElse(0.0);
-    }
-
-    boolean areBackupsFailing() {
-        return node.areBackupsFailing();
     }
 
     double rejections(Rejections.Reason reason) {

@@ -38,7 +38,6 @@ import dev.confab.internal.write.ApplicationCalls;
 import dev.confab.internal.write.BackupNotices;
 import dev.confab.internal.write.CheckedWrites;
 import dev.confab.internal.write.Requester;
-import dev.confab.internal.write.WriteTotals;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.ClosedException;
 import dev.confab.model.Outcome;
@@ -273,11 +272,6 @@ public final class Node implements AutoCloseable {
     /** How often another node led than before. */
     public long leaderChanges() {
         return leaderChanges.count();
-    }
-
-    /** What became of the writes of this node. */
-    public WriteTotals writeTotals() {
-        return writing.checked.totals();
     }
 
     /** The history of this node, with all commits that could be read before the call. */
