@@ -102,28 +102,16 @@ final class Labels {
 
     /** What is none a later release wrote. */
     private static boolean isRevision(String value) {
-        return !value.isEmpty() && value.length() < 19 && value.chars().allMatch(Labels::isDigit);
+        return value.matches("[0-9]{1,18}");
     }
 
     /** A name that is a number would be taken for a revision. */
     private static String requireName(String name) {
-        boolean isFit = !name.isEmpty()
-                && name.length() <= NAME_CHARS_MAX
-                && name.chars().allMatch(Labels::isFit)
-                && !name.chars().allMatch(Labels::isDigit);
-        if (!isFit) {
+        if (!name.matches("[A-Za-z0-9._/+-]{1," + NAME_CHARS_MAX + "}") || name.matches("[0-9]+")) {
             throw new IllegalArgumentException("a label must have 1 to " + NAME_CHARS_MAX
                     + " letters a to z or A to Z, digits, and . - _ / + and must not be a number, was \"" + name
                     + "\"");
         }
         return name;
-    }
-
-    private static boolean isFit(int c) {
-        return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || isDigit(c) || "._-/+".indexOf(c) >= 0;
-    }
-
-    private static boolean isDigit(int c) {
-        return c >= '0' && c <= '9';
     }
 }
