@@ -2,7 +2,6 @@ package dev.confab.internal.write;
 
 import dev.confab.internal.replica.LocalLayer;
 import dev.confab.internal.schema.Schema;
-import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.seal.Envelope;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Namespace;
@@ -66,11 +65,7 @@ public final class ClientSealing {
 
     /** Returns what the stored values break, as far as the keys open them. */
     public List<Violation> breaches() {
-        return check(Map.of(), checks -> {
-                    checks.checkRequired();
-                    checks.checkPresent(schema.rules(), Spellings.ALL);
-                })
-                .listed();
+        return check(Map.of(), SealedChecks::checkAll).listed();
     }
 
     private Violations check(Map<String, @Nullable String> written, Consumer<SealedChecks> run) {

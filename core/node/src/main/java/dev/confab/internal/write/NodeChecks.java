@@ -185,8 +185,7 @@ public final class NodeChecks {
                     new SealedChecks.Subject(namespace, schema, present, new TreeMap<>()),
                     encryption,
                     new RuleChecker(ruleCache));
-            sealed.checkRequired();
-            sealed.checkPresent(schema.rules(), Spellings.ALL);
+            sealed.checkAll();
             sealed.addTo(found);
             return found;
         }

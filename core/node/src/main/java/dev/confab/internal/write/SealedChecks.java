@@ -80,14 +80,15 @@ final class SealedChecks {
         }
     }
 
-    /** Checks that the required keys are there. */
-    void checkRequired() {
+    /** Checks that the required keys are there, and all values by all rules. */
+    void checkAll() {
         ValueChecks checks = valueChecks(after());
         for (Rule rule : schema.rules()) {
             if (rule instanceof KeyRule ofKeys) {
                 checks.checkRequired(ofKeys);
             }
         }
+        checkPresent(schema.rules(), Spellings.ALL);
     }
 
     /** The stored keys on which the result depends, present or not. */
