@@ -74,8 +74,7 @@ public final class DataDirectory implements AutoCloseable {
      * @throws UncheckedIOException if it cannot be written and has nothing to read
      */
     public static DataDirectory open(Path path, String cluster, PeerId node, long nonce, long clockMillis) {
-        create(path);
-        DirectoryLock lock = lock(path);
+        DirectoryLock lock = createAndLock(path);
         try {
             Identity before = IdentityFile.read(path);
             if (before == null) {
@@ -354,16 +353,9 @@ public final class DataDirectory implements AutoCloseable {
         lock.close();
     }
 
-    private static void create(Path path) {
+    private static DirectoryLock createAndLock(Path path) {
         try {
             Files.createDirectories(path);
-        } catch (IOException e) {
-            throw NotWritable.of(path, e);
-        }
-    }
-
-    private static DirectoryLock lock(Path path) {
-        try {
             DirectoryLock lock = DirectoryLock.take(path);
             if (lock == null) {
                 throw new IllegalStateException("dataDirectory " + path
