@@ -27,22 +27,55 @@ public interface Disk {
     /** Makes durable which files there are, and their names. */
     void forceNames() throws IOException;
 
+    /** Reads a file that is small enough to be held. */
+    default ByteBuffer read(String name) throws IOException {
+        return read(name, Integer.MAX_VALUE - 8);
+    }
+
+    /** Reads the first bytes of a file. */
+    default ByteBuffer read(String name, int bytesMax) throws IOException {
+        try (DiskFile file = open(name)) {
+            ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(file.size(), bytesMax));
+            file.read(0, bytes);
+            return bytes.flip();
+        }
+    }
+
     /** Replaces a small file whole or not at all: temporary file, force, rename, force of the names. */
     default void replace(String name, byte[] content) throws IOException {
-        String temporary = name + ".tmp";
-        try (DiskFile file = open(temporary)) {
+        prepare(name, file -> file.write(0, ByteBuffer.wrap(content)));
+        install(name);
+    }
+
+    /** Fills an empty file. */
+    interface Content {
+        void writeTo(DiskFile file) throws IOException;
+    }
+
+    /** The first half of {@link #replace}: the whole file, durable, under a temporary name. */
+    default void prepare(String name, Content content) throws IOException {
+        try (DiskFile file = open(name + ".tmp")) {
             file.truncate(0);
-            file.write(0, ByteBuffer.wrap(content));
+            content.writeTo(file);
             file.force();
         } catch (IOException e) {
-            try {
-                delete(temporary); // a full disk gets its space back
-            } catch (IOException alsoFailed) {
-                e.addSuppressed(alsoFailed);
-            }
+            discard(name, e);
             throw e;
         }
-        rename(temporary, name);
+    }
+
+    /** The second half of {@link #replace}. */
+    default void install(String name) throws IOException {
+        rename(name + ".tmp", name);
         forceNames();
+    }
+
+    /** Deletes what was prepared before that failure, so that a full disk gets its space back. */
+    default void discard(String name, Throwable failure) {
+        try {
+            delete(name + ".tmp");
+        } catch (IOException alsoFailed) {
+            failure.addSuppressed(alsoFailed);
+        }
     }
 }

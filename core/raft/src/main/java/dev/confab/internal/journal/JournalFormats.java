@@ -22,9 +22,9 @@ public final class JournalFormats {
     public static void requireKnownFormats(Disk disk) throws IOException {
         for (String name : disk.list()) {
             if (SegmentFileName.isOne(name)) {
-                SegmentHeader.decode(head(disk, name, SegmentHeader.BYTES), name);
+                SegmentHeader.decode(disk.read(name, SegmentHeader.BYTES), name);
             } else if (SnapshotFormat.isFileName(name)) {
-                SnapshotFormat.decode(head(disk, name, SnapshotFormat.HEAD_BYTES), name);
+                SnapshotFormat.decode(disk.read(name, SnapshotFormat.HEAD_BYTES), name);
             } else if (name.equals(Manifest.FILE_NAME)) {
                 Manifest.read(disk);
             } else if (name.equals(VoteFile.FILE_NAME)) {
@@ -48,13 +48,5 @@ public final class JournalFormats {
             // the caller notices a missing manifest, and the ledger reports a failing disk
         }
         return names.stream().map(directory::resolve).toList();
-    }
-
-    private static ByteBuffer head(Disk disk, String name, int bytes) throws IOException {
-        try (DiskFile file = disk.open(name)) {
-            ByteBuffer head = ByteBuffer.allocate(bytes);
-            file.read(0, head);
-            return head.flip();
-        }
     }
 }

@@ -122,7 +122,7 @@ final class LogScan {
             fault(name + " is missing");
             return;
         }
-        ByteBuffer bytes = WholeFile.read(disk, name);
+        ByteBuffer bytes = disk.read(name);
         SegmentHeader header = SegmentHeader.decode(bytes, name);
         if (header != null && header.firstIndex() == firstIndex) {
             furthestForced = Position.max(furthestForced, header.forced());

@@ -41,7 +41,7 @@ record Manifest(long firstIndex, List<Long> segments, AcknowledgedPosition ackno
 
     /** Absent where it is damaged; fails where the disk does or a later release wrote it. */
     static @Nullable Manifest read(Disk disk) throws IOException {
-        return decode(WholeFile.read(disk, FILE_NAME));
+        return decode(disk.read(FILE_NAME));
     }
 
     static @Nullable Manifest decode(ByteBuffer bytes) {

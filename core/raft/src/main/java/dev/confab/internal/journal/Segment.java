@@ -36,10 +36,8 @@ final class Segment implements AutoCloseable {
     /** The first half of {@link #write}: the whole file, durable, under a temporary name. */
     static void prepare(Disk disk, SegmentHeader header, ByteBuffer records, long nextIndex, int segmentBytes)
             throws IOException {
-        String temporary = header.fileName() + ".tmp";
         int end = SegmentHeader.BYTES + records.limit();
-        try (DiskFile file = disk.open(temporary)) {
-            file.truncate(0);
+        disk.prepare(header.fileName(), file -> {
             ByteBuffer first = ByteBuffer.allocate(SegmentHeader.BYTES);
             header.encode(first);
             file.write(0, first);
@@ -48,27 +46,13 @@ final class Segment implements AutoCloseable {
             mark.putLong(0, RecordFormat.endMark(nextIndex));
             file.write(end, mark);
             fill(file, end + RecordFormat.END_MARK_BYTES, segmentBytes);
-            file.force();
-        } catch (IOException e) {
-            giveBack(disk, temporary, e);
-            throw e;
-        }
+        });
     }
 
     /** The second half of {@link #write}. */
     static Segment install(Disk disk, SegmentHeader header, SegmentIndex entries, int end) throws IOException {
-        disk.rename(header.fileName() + ".tmp", header.fileName());
-        disk.forceNames();
+        disk.install(header.fileName());
         return new Segment(header, disk.open(header.fileName()), entries, end);
-    }
-
-    /** A full disk gets its space back. */
-    private static void giveBack(Disk disk, String temporary, IOException failure) {
-        try {
-            disk.delete(temporary);
-        } catch (IOException e) {
-            failure.addSuppressed(e);
-        }
     }
 
     private static void fill(DiskFile file, int from, int to) throws IOException {

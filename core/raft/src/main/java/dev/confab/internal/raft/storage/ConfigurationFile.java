@@ -3,11 +3,9 @@ package dev.confab.internal.raft.storage;
 import dev.confab.internal.disk.FormatVersion;
 import dev.confab.internal.journal.Checksum;
 import dev.confab.internal.journal.Disk;
-import dev.confab.internal.journal.DiskFile;
 import io.atomix.protocols.raft.storage.system.Configuration;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,17 +45,14 @@ public final class ConfigurationFile {
 
     /** Reads it and changes nothing; null where there is none that can be read. */
     public static @Nullable Configuration peek(Disk disk) throws IOException {
-        Configuration found = disk.exists(NAME) ? read(disk, NAME) : null;
-        return found == null && disk.exists(COPY) ? read(disk, COPY) : found;
+        Configuration found = read(disk, NAME);
+        return found == null ? read(disk, COPY) : found;
     }
 
     /** Throws {@link dev.confab.internal.disk.NewerFormatException} where a later release wrote one of the copies. */
     static void requireKnownFormat(Disk disk) throws IOException {
-        for (String name : List.of(NAME, COPY)) {
-            if (disk.exists(name)) {
-                body(disk, name);
-            }
-        }
+        body(disk, NAME);
+        body(disk, COPY);
     }
 
     /** Null where there is none, or none that could be read. */
@@ -75,7 +70,7 @@ public final class ConfigurationFile {
     }
 
     private static @Nullable Configuration readOrSetAside(Disk disk, String name) throws IOException {
-        Configuration found = disk.exists(name) ? read(disk, name) : null;
+        Configuration found = read(disk, name);
         if (found == null && disk.exists(name)) {
             disk.rename(name, name + ".damaged");
             disk.forceNames();
@@ -88,16 +83,16 @@ public final class ConfigurationFile {
         return body == null ? null : RaftSerializers.STORAGE_NAMESPACE.deserialize(body);
     }
 
-    /** Null where it is damaged; fails where a later release wrote it. */
+    /** Null where it is missing or damaged; fails where a later release wrote it. */
     private static byte @Nullable [] body(Disk disk, String name) throws IOException {
-        try (DiskFile file = disk.open(name)) {
-            ByteBuffer bytes = ByteBuffer.allocate((int) file.size());
-            file.read(0, bytes);
-            byte[] body = Checksum.strip(bytes.array());
-            if (body != null && body.length >= Long.BYTES + Integer.BYTES && bytes.getLong(0) == MAGIC) {
-                FormatVersion.require(name, bytes.getInt(Long.BYTES), FORMAT);
-            }
-            return body;
+        if (!disk.exists(name)) {
+            return null;
         }
+        ByteBuffer bytes = disk.read(name);
+        byte[] body = Checksum.strip(bytes.array());
+        if (body != null && body.length >= Long.BYTES + Integer.BYTES && bytes.getLong(0) == MAGIC) {
+            FormatVersion.require(name, bytes.getInt(Long.BYTES), FORMAT);
+        }
+        return body;
     }
 }
