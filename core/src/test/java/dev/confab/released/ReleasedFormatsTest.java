@@ -12,8 +12,6 @@ import dev.confab.internal.journal.JournalOptions;
 import dev.confab.internal.journal.RealDisk;
 import dev.confab.internal.journal.Snapshot;
 import dev.confab.internal.journal.SnapshotDirectory;
-import dev.confab.internal.journal.SnapshotDraft;
-import dev.confab.internal.journal.SnapshotReader;
 import dev.confab.internal.journal.VoteFile;
 import dev.confab.internal.raft.storage.ConfigurationFile;
 import dev.confab.internal.replica.Bundle;
@@ -125,13 +123,9 @@ class ReleasedFormatsTest {
         ConfigurationFile.open(fresh).write(Objects.requireNonNull(ConfigurationFile.peek(old)));
         SnapshotDirectory snapshots = SnapshotDirectory.open(old);
         Snapshot newest = snapshots.newest().orElseThrow();
-        try (SnapshotReader reader = snapshots.read(newest);
-                SnapshotDraft draft = SnapshotDirectory.open(fresh).begin(newest.index(), newest.term())) {
-            ByteBuffer content = ByteBuffer.allocate((int) newest.bytes());
-            reader.read(0, content);
-            draft.write(content.flip());
-            draft.complete();
-        }
+        ByteBuffer content = ByteBuffer.allocate((int) newest.bytes());
+        snapshots.read(newest, List.of(content));
+        SnapshotDirectory.open(fresh).write(newest.index(), newest.term(), List.of(content.flip()));
 
         try (Stream<Path> all = Files.list(written)) {
             assertThat(all.toList())

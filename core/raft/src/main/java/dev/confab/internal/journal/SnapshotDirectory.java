@@ -1,6 +1,8 @@
 package dev.confab.internal.journal;
 
+import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The snapshots of a directory, each a file of its own. Thread-safe, but for two drafts of one index at a time.
+ * The snapshots of a directory, each a file of its own. Thread-safe, but for two writes of one index at a time.
  *
  * <p>To open it reads every snapshot whole, once. A damaged one is no failure: it gets another name and is reported.
  */
@@ -50,7 +52,7 @@ public final class SnapshotDirectory {
     private void look(String name) throws IOException {
         Snapshot snapshot = SnapshotFormat.check(disk, name);
         if (snapshot != null) {
-            add(snapshot);
+            snapshots.put(snapshot.index(), snapshot);
             return;
         }
         disk.rename(name, name + DAMAGED);
@@ -73,29 +75,48 @@ public final class SnapshotDirectory {
         return Optional.ofNullable(snapshots.get(index));
     }
 
-    /** Begins to write one; {@link SnapshotDraft} says when it counts. */
-    public SnapshotDraft begin(long index, long term) throws IOException {
+    /** Writes one from what remains in those buffers, in place of an older one of that index. Durable when it returns; a failure leaves nothing. */
+    public void write(long index, long term, List<ByteBuffer> content) throws IOException {
         if (index < 1 || index > 999_999_999_999_999_999L) {
             throw new IllegalArgumentException("index must be >= 1 and have at most 18 digits, was " + index);
         }
-        return new SnapshotDraft(this, disk, index, term);
-    }
-
-    void add(Snapshot snapshot) {
-        snapshots.put(snapshot.index(), snapshot);
+        long bytes = content.stream().mapToLong(ByteBuffer::remaining).sum();
+        if (bytes > BYTES_MAX) {
+            throw new IllegalStateException("a snapshot must have at most " + BYTES_MAX + " bytes, has " + bytes);
+        }
+        Snapshot snapshot = new Snapshot(index, term, bytes);
+        String name = SnapshotFormat.fileName(index);
+        try {
+            disk.prepare(name, file -> SnapshotFormat.write(file, snapshot, content));
+            disk.install(name);
+        } catch (IOException | RuntimeException | Error e) {
+            disk.discard(name, e);
+            throw e;
+        }
+        snapshots.put(index, snapshot);
     }
 
     /**
-     * Opens one to read it in pieces.
+     * Fills those empty buffers with the content of one. Its checksum was checked when the directory was opened, or the snapshot
+     * written; what was damaged since goes unnoticed here.
      *
-     * @throws IOException if it was deleted, or the disk fails
+     * @throws IOException if it was deleted or ends too early, or the disk fails
      */
-    public SnapshotReader read(Snapshot snapshot) throws IOException {
+    public void read(Snapshot snapshot, List<ByteBuffer> into) throws IOException {
         String name = SnapshotFormat.fileName(snapshot.index());
         if (!disk.exists(name)) {
             throw new IOException(name + " is not there any more; take the newest one");
         }
-        return new SnapshotReader(disk.open(name));
+        try (DiskFile file = disk.open(name)) {
+            long at = SnapshotFormat.HEAD_BYTES;
+            for (ByteBuffer page : into) {
+                file.read(at, page);
+                if (page.hasRemaining()) { // also if it was deleted just before it was opened, which creates it empty
+                    throw new EOFException("the file of snapshot " + snapshot.position() + " ends too early");
+                }
+                at += page.position();
+            }
+        }
     }
 
     /** Deletes those that end before that index. */

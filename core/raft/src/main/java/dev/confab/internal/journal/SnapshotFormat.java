@@ -3,6 +3,7 @@ package dev.confab.internal.journal;
 import dev.confab.internal.disk.FormatVersion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,18 @@ final class SnapshotFormat {
         return name.matches("\\d{1,18}\\.snapshot");
     }
 
-    static ByteBuffer head(Snapshot snapshot, int contentChecksum) {
+    static void write(DiskFile file, Snapshot snapshot, List<ByteBuffer> content) throws IOException {
+        CRC32C crc = new CRC32C();
+        long at = HEAD_BYTES;
+        for (ByteBuffer page : content) {
+            crc.update(page.duplicate());
+            file.write(at, page.duplicate());
+            at += page.remaining();
+        }
+        file.write(0, head(snapshot, (int) crc.getValue()));
+    }
+
+    private static ByteBuffer head(Snapshot snapshot, int contentChecksum) {
         ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES);
         head.putInt(4, VERSION).putLong(8, MAGIC).putLong(16, snapshot.index()).putLong(24, snapshot.term());
         head.putLong(32, snapshot.bytes()).putInt(40, contentChecksum);

@@ -7,6 +7,7 @@ import dev.confab.internal.journal.ForgetfulDisk.Operation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -20,13 +21,8 @@ class SnapshotDirectoryTest {
         byte[] content = new byte[600_000];
         new Random(1).nextBytes(content);
         SnapshotDirectory directory = SnapshotDirectory.open(disk);
-        try (SnapshotDraft draft = directory.begin(40, 3)) {
-            for (int at = 0; at < content.length; at += 100_000) {
-                draft.write(ByteBuffer.wrap(content, at, 100_000));
-            }
-            assertThat(directory.newest()).isEmpty();
-            draft.complete();
-        }
+        directory.write(
+                40, 3, List.of(ByteBuffer.wrap(content, 0, 100_000), ByteBuffer.wrap(content, 100_000, 500_000)));
         // when
         disk.powerLoss(new Random(2));
         // then
@@ -34,11 +30,11 @@ class SnapshotDirectoryTest {
         Snapshot newest = again.newest().orElseThrow();
         assertThat(newest).isEqualTo(new Snapshot(40, 3, 600_000));
         assertThat(newest.position()).isEqualTo(new Position(3, 40));
-        try (SnapshotReader reader = again.read(newest)) {
-            ByteBuffer read = ByteBuffer.allocate(700_000);
-            reader.read(0, read);
-            assertThat(read.flip()).isEqualTo(ByteBuffer.wrap(content));
-        }
+        byte[] read = new byte[600_000];
+        again.read(newest, List.of(ByteBuffer.wrap(read, 0, 1_000), ByteBuffer.wrap(read, 1_000, 599_000)));
+        assertThat(read).isEqualTo(content);
+        assertThatThrownBy(() -> again.read(newest, List.of(ByteBuffer.allocate(600_001))))
+                .hasMessageContaining("ends too early");
     }
 
     @Test
@@ -46,7 +42,7 @@ class SnapshotDirectoryTest {
         // given
         SnapshotDirectory directory = SnapshotDirectory.open(disk);
         write(directory, 40, "older");
-        Snapshot newer = write(directory, 50, "newer");
+        write(directory, 50, "newer");
         for (long bit = 0; bit < disk.content("50.snapshot").length * 8L; bit++) {
             ForgetfulDisk damaged = disk.copy();
             // when
@@ -81,8 +77,7 @@ class SnapshotDirectoryTest {
     @Test
     void shouldDropADraftThatACrashLeft() throws IOException {
         // given
-        SnapshotDirectory directory = SnapshotDirectory.open(disk);
-        directory.begin(50, 1).write(ByteBuffer.wrap(new byte[] {1}));
+        disk.prepare("50.snapshot", file -> file.write(0, ByteBuffer.wrap(new byte[] {1})));
         disk.kill();
         // when
         SnapshotDirectory again = SnapshotDirectory.open(disk);
@@ -104,13 +99,10 @@ class SnapshotDirectoryTest {
         assertThat(oldest.index()).isEqualTo(9);
         assertThat(disk.list()).containsExactly("10.snapshot");
         assertThat(SnapshotDirectory.open(disk).newest()).contains(new Snapshot(10, 1, 0));
-        assertThatThrownBy(() -> directory.read(oldest)).hasMessageContaining("is not there any more");
+        assertThatThrownBy(() -> directory.read(oldest, List.of())).hasMessageContaining("is not there any more");
     }
 
-    private static Snapshot write(SnapshotDirectory directory, long index, String content) throws IOException {
-        try (SnapshotDraft draft = directory.begin(index, 1)) {
-            draft.write(ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8)));
-            return draft.complete();
-        }
+    private static void write(SnapshotDirectory directory, long index, String content) throws IOException {
+        directory.write(index, 1, List.of(ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8))));
     }
 }

@@ -2,14 +2,10 @@ package dev.confab.internal.raft.storage;
 
 import dev.confab.internal.journal.Position;
 import dev.confab.internal.journal.SnapshotDirectory;
-import dev.confab.internal.journal.SnapshotDraft;
-import dev.confab.internal.journal.SnapshotReader;
 import io.atomix.protocols.raft.storage.snapshot.Snapshot;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotStore;
 import io.atomix.utils.time.WallClockTimestamp;
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -92,14 +88,8 @@ final class RaftSnapshots extends SnapshotStore {
     }
 
     void store(Position position, RaftSnapshot.Content content) {
-        write(() -> {
-            try (SnapshotDraft draft = directory.begin(position.index(), position.term())) {
-                for (ByteBuffer page : content.bytes().pages(content.length())) {
-                    draft.write(page);
-                }
-                draft.complete();
-            }
-        });
+        write(() -> directory.write(
+                position.index(), position.term(), content.bytes().pages(content.length())));
     }
 
     /** Throws {@link IllegalStateException} if a newer snapshot has replaced it; that is no disk failure. */
@@ -120,16 +110,7 @@ final class RaftSnapshots extends SnapshotStore {
         var kept = directory.at(position.index()).orElseThrow(() -> replaced(position));
         int length = Math.toIntExact(kept.bytes());
         PagedBytes bytes = new PagedBytes();
-        long at = 0;
-        try (SnapshotReader reader = directory.read(kept)) {
-            for (ByteBuffer page : bytes.pages(length)) {
-                reader.read(at, page);
-                if (page.hasRemaining()) { // also if it was deleted just before it was opened, which creates it empty
-                    throw new EOFException("the file of snapshot " + position + " ends too early");
-                }
-                at += page.position();
-            }
-        }
+        directory.read(kept, bytes.pages(length));
         return new RaftSnapshot.Content(bytes, length);
     }
 
