@@ -1,6 +1,5 @@
 package dev.confab.internal.journal;
 
-import dev.confab.internal.journal.JournalRecovery.Outcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -27,7 +26,7 @@ public final class Journal implements AutoCloseable {
 
     private final Segments segments;
     private final JournalOptions options;
-    private final JournalRecovery recovery;
+    private final List<String> findings;
     private final RecordFormat.Encoder encoder;
     private final RecentRecords tail = new RecentRecords();
     private final Object lock = new Object();
@@ -41,15 +40,15 @@ public final class Journal implements AutoCloseable {
     private Journal(
             Segments segments,
             JournalOptions options,
-            JournalRecovery recovery,
+            List<String> findings,
             AcknowledgedPosition acknowledgedPosition,
-            Position last) {
+            LogScan scan) {
         this.segments = segments;
         this.options = options;
-        this.recovery = recovery;
+        this.findings = List.copyOf(findings);
         this.acknowledgedPosition = acknowledgedPosition;
-        this.last = last;
-        lastIndex = recovery.lastIndex();
+        last = scan.last();
+        lastIndex = scan.lastIndex();
         forced = last.index() == lastIndex ? last : new Position(0, lastIndex);
         encoder = new RecordFormat.Encoder(options.recordBytesMax());
         tail.clear(lastIndex + 1);
@@ -57,7 +56,7 @@ public final class Journal implements AutoCloseable {
 
     /**
      * Opens the log of that directory or begins one at index 1. Damage is no failure: what stands before it is kept, and
-     * {@link #recovery} and {@link #acknowledgedPosition} tell.
+     * {@link #findings} and {@link #acknowledgedPosition} tell.
      *
      * @throws IOException if the disk fails
      * @throws NewerFormatException if a later release wrote the log
@@ -69,17 +68,14 @@ public final class Journal implements AutoCloseable {
                 .filter(SegmentFileName::isOne)
                 .map(SegmentFileName::firstIndex)
                 .toList();
-        boolean isNew = !hasManifest && found.isEmpty();
-        Manifest manifest = hasManifest ? Manifest.read(disk) : isNew ? Manifest.EMPTY : null;
+        Manifest manifest = hasManifest ? Manifest.read(disk) : found.isEmpty() ? Manifest.EMPTY : null;
         List<Long> names = manifest != null ? manifest.segments() : found;
         long firstIndex = !names.isEmpty() ? names.get(0) : manifest != null ? manifest.firstIndex() : 1;
         LogScan scan = LogScan.of(disk, firstIndex, names);
         AcknowledgedPosition acknowledgedPosition = acknowledgedPositionOf(manifest, scan);
         Segments segments = Segments.open(disk, options.segmentBytes(), scan, firstIndex, acknowledgedPosition);
         sentences.addAll(describe(manifest, scan, acknowledgedPosition));
-        JournalRecovery recovery =
-                new JournalRecovery(outcome(manifest, isNew, scan), firstIndex, scan.lastIndex(), sentences);
-        return new Journal(segments, options, recovery, acknowledgedPosition, scan.last());
+        return new Journal(segments, options, sentences, acknowledgedPosition, scan);
     }
 
     /** Without a manifest it is not known how far the log went, nor what an earlier start found out. */
@@ -111,14 +107,9 @@ public final class Journal implements AutoCloseable {
         return sentences;
     }
 
-    private static Outcome outcome(@Nullable Manifest manifest, boolean isNew, LogScan scan) {
-        boolean isDamaged = manifest == null || scan.isDamaged();
-        return isNew ? Outcome.NEW : isDamaged ? Outcome.DAMAGED : scan.isFaulty() ? Outcome.TORN : Outcome.CLEAN;
-    }
-
-    /** What was found when this log was opened. */
-    public JournalRecovery recovery() {
-        return recovery;
+    /** What to tell the operator of what was found when this log was opened, one sentence each; empty if all was well. */
+    public List<String> findings() {
+        return findings;
     }
 
     /** The index of the first record it has, or would have. */

@@ -86,12 +86,8 @@ final class LogScan {
         return holding.entries().term((int) (index - holding.header().firstIndex()));
     }
 
-    boolean isFaulty() {
-        return isFaulty;
-    }
-
     /** Whether the fault is at the end, where a write may have been cut off that nobody waited for. */
-    boolean isTorn() {
+    private boolean isTorn() {
         return isFaulty && !isFileLost && furthestForced.index() < nextIndex;
     }
 

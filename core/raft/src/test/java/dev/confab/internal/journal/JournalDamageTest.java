@@ -3,7 +3,6 @@ package dev.confab.internal.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import dev.confab.internal.journal.JournalRecovery.Outcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -157,17 +156,17 @@ class JournalDamageTest {
             boolean isClean = false;
             for (int start = 1; start <= 2 && !isClean; start++) {
                 try (Journal journal = Journal.open(damaged, options)) {
-                    isClean = start == 1 && journal.recovery().outcome() == Outcome.CLEAN;
+                    isClean = start == 1 && journal.findings().isEmpty();
                     boolean isAllThere = journal.last().equals(last);
                     boolean isKept = journal.acknowledgedPosition().isKeptBy(journal.last());
                     if (!isAllThere && isKept) {
-                        fail("%s, start %d: %s, %s", what, start, journal.recovery(), journal.acknowledgedPosition());
+                        fail("%s, start %d: %s, %s", what, start, journal.findings(), journal.acknowledgedPosition());
                     }
                     for (long index = journal.firstIndex(); index <= journal.lastIndex(); index++) {
                         JournalRecord expected =
                                 records.get((int) (index - records.get(0).index()));
                         if (!journal.read(index).equals(expected)) {
-                            fail("%s: record %d is another: %s", what, index, journal.recovery());
+                            fail("%s: record %d is another: %s", what, index, journal.findings());
                         }
                     }
                 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.fixtures.SeededTest;
 import dev.confab.internal.journal.ForgetfulDisk.Operation;
-import dev.confab.internal.journal.JournalRecovery.Outcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Random;
@@ -223,7 +222,7 @@ class JournalRandomTest {
                             end,
                             forcedSurely,
                             atLeast,
-                            journal.recovery(),
+                            journal.findings(),
                             journal.acknowledgedPosition());
             boolean isReset =
                     wasReset && journal.lastIndex() < journal.firstIndex() && journal.firstIndex() == otherFirst;
@@ -240,7 +239,10 @@ class JournalRandomTest {
                 }
                 log.tailMap(journal.lastIndex(), false).clear();
             }
-            assertThat(journal.recovery().outcome()).as(found).isIn(Outcome.CLEAN, Outcome.TORN);
+            assertThat(journal.findings())
+                    .as(found)
+                    .allMatch(finding ->
+                            finding.contains("ends in the middle of a write") || finding.startsWith("kept records"));
             if (wasKnown && isAllForced) {
                 assertThat(journal.acknowledgedPosition().isKnown())
                         .as("no doubt without an unforced end: " + found)

@@ -3,7 +3,6 @@ package dev.confab.internal.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.confab.internal.journal.JournalRecovery.Outcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +26,7 @@ class JournalTest {
             assertThat(journal.lastIndex()).isZero();
             assertThat(journal.last()).isEqualTo(Position.NONE);
             assertThat(journal.acknowledgedPosition()).isEqualTo(AcknowledgedPosition.NOTHING);
-            assertThat(journal.recovery().outcome()).isEqualTo(Outcome.NEW);
+            assertThat(journal.findings()).isEmpty();
         }
     }
 
@@ -80,7 +79,7 @@ class JournalTest {
         disk.content(SegmentFileName.of(1), forced);
         // then
         try (Journal again = open()) {
-            assertThat(again.recovery().outcome()).isEqualTo(Outcome.CLEAN);
+            assertThat(again.findings()).isEmpty();
             assertThat(again.acknowledgedPosition()).isEqualTo(new AcknowledgedPosition(new Position(3, 5), true));
         }
     }
@@ -96,14 +95,14 @@ class JournalTest {
         disk.flipBit(SegmentFileName.of(1), (SegmentHeader.BYTES + 5 * 48 + 20) * 8L);
         // when
         try (Journal torn = open()) {
-            assertThat(torn.recovery().outcome()).isEqualTo(Outcome.TORN);
-            assertThat(torn.recovery().sentences()).hasSize(2);
+            assertThat(torn.findings().get(0)).contains("ends in the middle of a write");
+            assertThat(torn.findings()).hasSize(2);
             assertThat(torn.lastIndex()).isEqualTo(5);
             assertThat(torn.acknowledgedPosition()).isEqualTo(new AcknowledgedPosition(new Position(3, 5), false));
         }
         // then
         try (Journal again = open()) {
-            assertThat(again.recovery().outcome()).isEqualTo(Outcome.CLEAN);
+            assertThat(again.findings()).isEmpty();
             assertThat(again.acknowledgedPosition().isKeptBy(again.last())).isFalse();
             again.settle(new Position(3, 6));
             assertThat(again.acknowledgedPosition()).isEqualTo(new AcknowledgedPosition(new Position(3, 6), true));
@@ -126,7 +125,7 @@ class JournalTest {
         // when
         try (Journal damaged = open()) {
             // then
-            assertThat(damaged.recovery().outcome()).isEqualTo(Outcome.DAMAGED);
+            assertThat(damaged.findings().get(0)).contains("is damaged");
             assertThat(damaged.lastIndex()).isEqualTo(2);
             assertThat(damaged.acknowledgedPosition()).isEqualTo(new AcknowledgedPosition(new Position(3, 10), true));
             assertThat(damaged.acknowledgedPosition().isKeptBy(damaged.last())).isFalse();
@@ -174,7 +173,7 @@ class JournalTest {
             try (Journal again = Journal.open(own, OPTIONS)) {
                 assertThat(again.acknowledgedPosition()).isEqualTo(new AcknowledgedPosition(new Position(1, 60), true));
                 assertThat(again.lastIndex()).isEqualTo(60);
-                assertThat(again.recovery().outcome()).isEqualTo(Outcome.CLEAN);
+                assertThat(again.findings()).isEmpty();
             }
         }
     }
@@ -213,7 +212,7 @@ class JournalTest {
         assertThat(journal.firstIndex()).isEqualTo(compactable);
         assertThat(journal.isCompactable(100)).isFalse();
         try (Journal again = open()) {
-            assertThat(again.recovery().outcome()).isEqualTo(Outcome.CLEAN);
+            assertThat(again.findings()).isEmpty();
             assertThat(again.firstIndex()).isEqualTo(compactable);
             assertThat(text(again, 200)).isEqualTo("1:200");
         }
@@ -265,7 +264,7 @@ class JournalTest {
         // when
         try (Journal again = Journal.open(real, OPTIONS)) {
             // then
-            assertThat(again.recovery().outcome()).isEqualTo(Outcome.CLEAN);
+            assertThat(again.findings()).isEmpty();
             assertThat(again.last()).isEqualTo(new Position(2, 160));
             assertThat(text(again, 150)).isEqualTo("1:150");
         }

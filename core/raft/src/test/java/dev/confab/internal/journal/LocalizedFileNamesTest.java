@@ -3,7 +3,6 @@ package dev.confab.internal.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.confab.internal.journal.JournalRecovery.Outcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -116,8 +115,7 @@ class LocalizedFileNamesTest {
         nameAsIn(language);
 
         try (Journal journal = open()) {
-            assertThat(journal.recovery().outcome()).isEqualTo(Outcome.CLEAN);
-            assertThat(journal.recovery().sentences()).isEmpty();
+            assertThat(journal.findings()).isEmpty();
             assertThat(journal.lastIndex()).isEqualTo(20);
             assertThat(journal.read(7).body()).isEqualTo(body());
         }

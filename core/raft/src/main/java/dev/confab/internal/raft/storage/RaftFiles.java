@@ -89,7 +89,7 @@ public final class RaftFiles extends RaftStorage {
 
     /** What an operator should know of what was found when they were opened; empty where all was well. */
     public List<String> findings() {
-        List<String> findings = new ArrayList<>(journal.recovery().sentences());
+        List<String> findings = new ArrayList<>(journal.findings());
         findings.addAll(snapshots.findings());
         if (!promise.acknowledgedPosition().isKnown()) {
             findings.add(
