@@ -301,9 +301,9 @@ public final class RaftLedger implements Ledger {
         engine.run(() -> voters.learn(heard));
     }
 
-    /** What this member knows, for whoever looks why a group does not go on. */
-    CompletableFuture<String> describe() {
-        return engine.describe();
+    /** For tests that look into the engine. */
+    GuardedRaftContext context() {
+        return engine.context();
     }
 
     /**

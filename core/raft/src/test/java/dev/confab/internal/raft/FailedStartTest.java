@@ -122,7 +122,9 @@ final class FailedStartTest {
                             listener,
                             LedgerFixtures.threads(failure -> {}))) {
                 ledger.learn(new Voters(9, 9, List.of(new Voters.Seat(other, true)), true));
-                ledger.describe().thenCompose(first -> ledger.describe()).join(); // two turns of the engine
+                VoterGroup.describe(ledger)
+                        .thenCompose(first -> VoterGroup.describe(ledger))
+                        .join(); // two turns of the engine
             }
         }
 

@@ -6,8 +6,12 @@ import dev.confab.internal.gossip.transport.InMemoryNetwork;
 import dev.confab.internal.gossip.transport.PeerIdentity;
 import dev.confab.internal.gossip.transport.TransportOptions;
 import dev.confab.internal.journal.ForgetfulDisk;
+import dev.confab.internal.raft.engine.GuardedRaftContext;
 import dev.confab.internal.raft.guard.EngineDefect;
+import dev.confab.internal.raft.guard.EngineState;
+import dev.confab.internal.raft.storage.AcknowledgedPositionStore;
 import dev.confab.internal.raft.storage.ConfigurationFile;
+import dev.confab.internal.raft.storage.RaftFiles;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -18,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -214,12 +219,25 @@ final class VoterGroup implements AutoCloseable {
     /** What each voter knows, a line each. */
     String describe() {
         return running.values().stream()
-                .map(each -> each.ledger()
-                        .describe()
+                .map(each -> describe(each.ledger())
                         .completeOnTimeout(each.name() + " does not answer", 1, TimeUnit.SECONDS)
                         .join())
                 .sorted()
                 .collect(Collectors.joining(System.lineSeparator()));
+    }
+
+    /** What that member knows, for whoever looks why a group does not go on. */
+    static CompletableFuture<String> describe(RaftLedger ledger) {
+        GuardedRaftContext context = ledger.context();
+        EngineState state = new EngineState(context);
+        AcknowledgedPositionStore stored = ((RaftFiles) context.getStorage()).acknowledgedPositionStore();
+        return CompletableFuture.supplyAsync(
+                () -> ledger.self() + " is " + context.getRole() + " in term " + context.getTerm() + ", follows "
+                        + context.getLeader() + ", ends at " + state.lastEntry() + ", snapshot " + stored.snapshot()
+                        + ", committed " + context.getCommitIndex() + ", acknowledged " + stored.acknowledgedPosition()
+                        + ", stored " + state.writtenVoters() + ", has " + state.configuration() + ", sees "
+                        + context.getCluster().getRemoteMemberStates(),
+                context.getThreadContext());
     }
 
     /** Ends all that stands between the voters. */

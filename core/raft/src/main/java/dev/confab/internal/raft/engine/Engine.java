@@ -16,7 +16,6 @@ import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.raft.guard.EngineDefect;
-import dev.confab.internal.raft.guard.EngineState;
 import dev.confab.internal.raft.guard.GuardChain;
 import dev.confab.internal.raft.guard.RaftGuards;
 import dev.confab.internal.raft.storage.AcknowledgedPositionStore;
@@ -43,7 +42,7 @@ import java.util.stream.Stream;
 
 /**
  * The engine, on our files, threads and transport, without any JVM flag and behind its guards. What is proposed and who votes is
- * not its business. Thread-safe, but for {@link #context} and {@link #state}, which are confined to its thread.
+ * not its business. Thread-safe, but for {@link #context}, which is confined to its thread.
  */
 public final class Engine {
 
@@ -57,7 +56,6 @@ public final class Engine {
     private final LeaderSession session;
     private final GuardedRaftContext context;
     private final RaftServer server;
-    private final AcknowledgedPositionStore positionStore;
     private final RaftJournal journal;
     private final RaftGuards raftGuards;
     private final QuorumContact quorumContact;
@@ -130,7 +128,7 @@ public final class Engine {
         context.addRoleChangeListener(this::onRole);
         context.onOtherVoters(host::onOtherVoters);
         this.server = new DefaultRaftServer(context);
-        this.positionStore = positionStores.apply(files.acknowledgedPositionStore());
+        AcknowledgedPositionStore positionStore = positionStores.apply(files.acknowledgedPositionStore());
         this.journal = files.log();
         this.raftGuards = new RaftGuards(context, positionStore, journal, System::nanoTime, leftOut);
         this.quorumContact = new QuorumContact(context, type::head, System::nanoTime);
@@ -181,10 +179,6 @@ public final class Engine {
 
     public SlowReplication slowReplication() {
         return slowReplication;
-    }
-
-    EngineState state() {
-        return new EngineState(context);
     }
 
     /** Runs that on the engine's thread. */
@@ -248,18 +242,6 @@ public final class Engine {
     /** It goes on as a member that never answers, as if its process were gone: the others elect another leader. */
     public void fallSilent() {
         run(() -> context.transition(RaftServer.Role.INACTIVE));
-    }
-
-    /** What this member knows, for whoever looks why a group does not go on. */
-    public CompletableFuture<String> describe() {
-        return CompletableFuture.supplyAsync(
-                () -> self + " is " + context.getRole() + " in term " + context.getTerm() + ", follows "
-                        + context.getLeader() + ", ends at " + raftGuards.last() + ", committed "
-                        + context.getCommitIndex()
-                        + ", acknowledged " + positionStore.acknowledgedPosition() + ", stored "
-                        + state().writtenVoters() + ", has " + state().configuration() + ", sees "
-                        + context.getCluster().getRemoteMemberStates(),
-                context.getThreadContext());
     }
 
     /** Its own shutdown refuses where the group never had a leader, so its state is closed from here. */
