@@ -18,6 +18,7 @@ import dev.confab.internal.gossip.broadcast.VoterTrust;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.Transport;
+import dev.confab.internal.gossip.transport.VoterNames;
 import dev.confab.internal.text.Log;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,6 +55,7 @@ final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results
     private final GossipMessenger gossipMessenger;
     private final GossipListener listener;
     private final Links links;
+    private final VoterNames voters;
     private final @Nullable CertificateTrust voterTrust;
     private @Nullable BroadcastTree broadcastTree;
     private long rosterChanges;
@@ -72,7 +74,8 @@ final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results
         this.gossipMessenger = gossipMessenger;
         this.listener = listener;
         this.links = new MeasuredLinks(transport, membership);
-        this.voterTrust = transport.voters().isSet()
+        this.voters = transport.voters();
+        this.voterTrust = voters.isSet()
                 ? new CertificateTrust(transport, membership, voterFinder, this, gossipMessenger::run)
                 : null;
         BroadcastOptions limits = BroadcastOptions.of(PUSH_BYTES_MAX, SNAPSHOT_BYTES_MAX);
@@ -139,10 +142,7 @@ final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results
 
     /** As {@link #heardHead(PeerId, Head)}, by a message of somebody whom this node's table need not have yet. */
     void heardHead(Hello by, PeerId from, Head head) {
-        if (isLogEmpty()
-                && head.revision() > 0
-                && earlyAddresses.size() < EARLY_ADDRESSES_MAX
-                && gossipMessenger.voters().believes(by)) {
+        if (isLogEmpty() && head.revision() > 0 && earlyAddresses.size() < EARLY_ADDRESSES_MAX && voters.believes(by)) {
             earlyAddresses.put(by.node(), by.advertised());
         }
         Sender sender = from.equals(by.node()) ? sender(by) : new Sender(from, voterTrust == null, false);
@@ -160,7 +160,7 @@ final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results
     private Sender sender(Hello from) {
         return new Sender(
                 from.node(),
-                gossipMessenger.voters().believes(from),
+                voters.believes(from),
                 from.wantsSignatures(),
                 from.supportedRules().version() >= RULES_WITH_CONTINUATIONS);
     }
@@ -225,8 +225,7 @@ final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results
     private void send(OutgoingBroadcast out, Hello cause) {
         BroadcastMessage content =
                 out.message() instanceof BroadcastMessage.Signed signed ? signed.message() : out.message();
-        boolean usesAdvertisedAddress = content instanceof BroadcastMessage.Answer
-                || gossipMessenger.voters().believes(cause);
+        boolean usesAdvertisedAddress = content instanceof BroadcastMessage.Answer || voters.believes(cause);
         send(out, peer -> {
             Optional<Address> said = Optional.of(cause.advertised()).filter(any -> peer.equals(cause.node()));
             return usesAdvertisedAddress

@@ -10,6 +10,7 @@ import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.gossip.membership.OutgoingMessage;
 import dev.confab.internal.gossip.transport.FailureText;
 import dev.confab.internal.gossip.transport.Hello;
+import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.TransportException;
 import dev.confab.internal.gossip.transport.VoterNames;
 import java.util.List;
@@ -29,6 +30,7 @@ final class FormationEndpoint {
 
     private final BooleanSupplier hasState;
     private final GossipMessenger gossipMessenger;
+    private final Transport transport;
     private final Consumer<FormationOutcome> onOutcome;
     private FormationProtocol formation;
     private Supplier<Optional<String>> objection = Optional::empty;
@@ -43,6 +45,7 @@ final class FormationEndpoint {
         this.formation = formation;
         this.hasState = hasState;
         this.gossipMessenger = gossipMessenger;
+        this.transport = gossipMessenger.transport();
         this.onOutcome = onOutcome;
     }
 
@@ -65,12 +68,10 @@ final class FormationEndpoint {
 
     private void checkConditions() {
         if (formation.isAsking()) {
-            formation.objectToFounding(gossipMessenger
-                    .voters()
-                    .objectionToOwn(gossipMessenger.certificate())
-                    .or(objection));
+            formation.objectToFounding(
+                    transport.voters().objectionToOwn(transport.certificate()).or(objection));
             formation.onNewestBackup(newestBackup.get());
-            formation.askVoters(gossipMessenger.connected().voters().stream()
+            formation.askVoters(transport.connected().voters().stream()
                     .map(Hello::advertised)
                     .toList());
         }
@@ -78,7 +79,8 @@ final class FormationEndpoint {
 
     private void checkState() {
         if (formation.isAsking() && hasState.getAsBoolean()) {
-            formation.onState(gossipMessenger.clusterId());
+            Optional<Hello> own = transport.peerAt(transport.advertised());
+            formation.onState(own.map(hello -> hello.peerIdentity().clusterId()).orElse(null));
         }
     }
 
@@ -113,7 +115,7 @@ final class FormationEndpoint {
 
     /** Says that this peer has a state. One that is not believed holds up a founding only if the discovery lists it. */
     void onMember(Hello peer) {
-        if (formation.isAsking() && gossipMessenger.voters().believes(peer)) {
+        if (formation.isAsking() && transport.voters().believes(peer)) {
             formation.onMember(peer.advertised());
         }
     }
@@ -133,7 +135,7 @@ final class FormationEndpoint {
     }
 
     private FormationProtocol.Sender sender(Hello from) {
-        VoterNames voters = gossipMessenger.voters();
+        VoterNames voters = transport.voters();
         return new FormationProtocol.Sender(
                 new Founder(from.node(), from.advertised(), from.peerIdentity().nonce()),
                 from.peerIdentity().clusterId(),
@@ -167,8 +169,8 @@ final class FormationEndpoint {
 
     /** Why the answer from that address will not count; null if it will. */
     private @Nullable String whyNotBelieved(Address asked) {
-        VoterNames voters = gossipMessenger.voters();
-        return gossipMessenger
+        VoterNames voters = transport.voters();
+        return transport
                 .peerAt(asked)
                 .filter(peer -> !voters.believes(peer))
                 .map(voters::objection)

@@ -1,14 +1,9 @@
 package dev.confab.internal.gossip;
 
 import dev.confab.gossip.wire.Address;
-import dev.confab.internal.gossip.transport.ConnectedPeers;
 import dev.confab.internal.gossip.transport.Hello;
-import dev.confab.internal.gossip.transport.Transfers;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.TransportException;
-import dev.confab.internal.gossip.transport.VoterNames;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -42,38 +37,9 @@ final class GossipMessenger {
         return nanoTime.getAsLong();
     }
 
-    /** The certificates that may vote. Thread-safe. */
-    VoterNames voters() {
-        return transport.voters();
-    }
-
-    /** See {@link Transport#peerAt}. Thread-safe. */
-    Optional<Hello> peerAt(Address to) {
-        return transport.peerAt(to);
-    }
-
-    /** The id of the cluster that this node names in its hello; null if it names none. Thread-safe. */
-    @Nullable
-    UUID clusterId() {
-        return transport
-                .peerAt(transport.advertised())
-                .map(own -> own.peerIdentity().clusterId())
-                .orElse(null);
-    }
-
-    /** See {@link Transport#transfers}. Thread-safe. */
-    Transfers transfers() {
-        return transport.transfers();
-    }
-
-    /** See {@link Transport#connected}. Thread-safe. */
-    ConnectedPeers connected() {
-        return transport.connected();
-    }
-
-    /** The name of this node's certificate. Thread-safe. */
-    String certificate() {
-        return transport.certificate();
+    /** For all but sending and receiving, which go through this class. Thread-safe. */
+    Transport transport() {
+        return transport;
     }
 
     /** Runs that on the node loop. Thread-safe. */
@@ -120,11 +86,6 @@ final class GossipMessenger {
     /** Returns whether it is on its way; a transport without datagrams, or to that address, sends none. */
     boolean sendDatagram(Address to, String subject, byte[] payload) {
         return !isSilent && transport.sendDatagram(to, subject, payload);
-    }
-
-    /** Nobody is to be reached there any more. */
-    void disconnect(Address from) {
-        transport.disconnect(from);
     }
 
     private void tellIfRefused(Address by, @Nullable Throwable failure) {

@@ -66,8 +66,9 @@ final class MembershipEndpoint {
             Random random,
             GossipListener listener) {
         this.gossipMessenger = gossipMessenger;
-        this.protection = new VoterProtection(gossipMessenger, System::currentTimeMillis);
-        this.events = new MembershipEvents(self, entries, age, listener, protection, gossipMessenger, this::sayHelloTo);
+        this.protection = new VoterProtection(gossipMessenger.transport(), System::currentTimeMillis);
+        this.events = new MembershipEvents(
+                self, entries, age, listener, protection, gossipMessenger.transport(), this::sayHelloTo);
         this.membership = new Membership(self, options, events, random);
     }
 
@@ -146,7 +147,8 @@ final class MembershipEndpoint {
 
     /** See {@link Membership#refuse}. Thread-safe. */
     Optional<String> refuse(Hello hello, Predicate<Address> isConnected) {
-        if (gossipMessenger.voters().includes(hello.certificate()) && !members().containsKey(hello.node())) {
+        if (gossipMessenger.transport().voters().includes(hello.certificate())
+                && !members().containsKey(hello.node())) {
             return Optional.empty(); // any member can fill the table
         }
         Predicate<Address> keepsName = holder -> isConnected.test(holder) && protection.keepsName(holder, hello);
@@ -171,7 +173,7 @@ final class MembershipEndpoint {
         if (!unlisted.isEmpty()) {
             listedNanos.keySet().removeAll(unlisted);
             peers().forEach(peer -> unlisted.remove(peer.address()));
-            unlisted.forEach(gossipMessenger::disconnect);
+            unlisted.forEach(gossipMessenger.transport()::disconnect);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.broadcast.EntryLog;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MembershipHost;
+import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.text.Log;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ final class MembershipEvents implements MembershipHost {
     private final ViewAge age;
     private final GossipListener listener;
     private final VoterProtection protection;
-    private final GossipMessenger messenger;
+    private final Transport transport;
     private final Consumer<Member> sayHello;
     private final List<HeardHead> heads = new ArrayList<>();
     private long changes;
@@ -40,14 +41,14 @@ final class MembershipEvents implements MembershipHost {
             ViewAge age,
             GossipListener listener,
             VoterProtection protection,
-            GossipMessenger messenger,
+            Transport transport,
             Consumer<Member> sayHello) {
         this.self = self;
         this.entries = entries;
         this.age = age;
         this.listener = listener;
         this.protection = protection;
-        this.messenger = messenger;
+        this.transport = transport;
         this.sayHello = sayHello;
     }
 
@@ -87,7 +88,7 @@ final class MembershipEvents implements MembershipHost {
 
     @Override
     public boolean isTransferring(Member member) {
-        return messenger.transfers().isProgressing(member.address());
+        return transport.transfers().isProgressing(member.address());
     }
 
     @Override
@@ -135,7 +136,7 @@ final class MembershipEvents implements MembershipHost {
     @Override
     public void onLeft(Member member) {
         log.info("[{}] {} left", self.id(), member.id());
-        messenger.disconnect(member.address());
+        transport.disconnect(member.address());
         changed(PeerChange.LEFT, member);
     }
 
@@ -146,14 +147,14 @@ final class MembershipEvents implements MembershipHost {
     @Override
     public void onForgotten(Member member) {
         log.debug("[{}] forgets {} at {}", self.id(), member.id(), member.address());
-        messenger.disconnect(member.address());
+        transport.disconnect(member.address());
     }
 
     @Override
     public void onMoved(Member before, Member now) {
         if (!before.address().equals(now.address())) {
             log.info("[{}] {} has moved from {} to {}", self.id(), now.id(), before.address(), now.address());
-            messenger.disconnect(before.address());
+            transport.disconnect(before.address());
         }
     }
 

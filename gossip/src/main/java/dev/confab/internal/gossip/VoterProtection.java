@@ -4,6 +4,7 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.transport.Hello;
+import dev.confab.internal.gossip.transport.Transport;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -12,7 +13,7 @@ import java.util.function.LongSupplier;
  * Checks what members claim about each other against what connections prove, so that no member takes another one out for good by its name
  * or by forged gossip. Objects to nothing if this node believes every member. Thread-safe.
  */
-record VoterProtection(GossipMessenger messenger, LongSupplier wallMillis) {
+record VoterProtection(Transport transport, LongSupplier wallMillis) {
 
     /**
      * How far an incarnation may be ahead of the wall clock, by which incarnations begin. Under a fixed limit a record at that limit could
@@ -22,7 +23,7 @@ record VoterProtection(GossipMessenger messenger, LongSupplier wallMillis) {
 
     /** Whether that record may go into the member table. */
     boolean isCredible(Member record) {
-        return !messenger.voters().isSet()
+        return !transport.voters().isSet()
                 || (record.incarnation() <= wallMillis.getAsLong() + INCARNATION_LEAD_MAX.toMillis()
                         && provenAddress(record.id())
                                 .map(record.address()::equals)
@@ -31,24 +32,24 @@ record VoterProtection(GossipMessenger messenger, LongSupplier wallMillis) {
 
     /** The address of that node, if it is connected with a voter's certificate. */
     Optional<Address> provenAddress(PeerId node) {
-        return messenger.connected().voter(node).map(Hello::advertised);
+        return transport.connected().voter(node).map(Hello::advertised);
     }
 
     /** Why that hello is refused: it has the name of a connected voter, and no voter's certificate. */
     Optional<String> objection(Hello hello) {
         return provenAddress(hello.node())
-                .filter(address -> !messenger.voters().believes(hello))
+                .filter(address -> !transport.voters().believes(hello))
                 .map(address -> "a node named " + hello.node() + " with a voter's certificate lives at " + address
                         + "; give each node its own name");
     }
 
     /** Whether the node that is connected at that address keeps its name against this hello: only its own kind of certificate does. */
     boolean keepsName(Address holder, Hello hello) {
-        return !messenger.voters().isSet()
-                || messenger
+        return !transport.voters().isSet()
+                || transport
                         .peerAt(holder)
                         .filter(peer -> peer.node().equals(hello.node()))
-                        .filter(peer -> messenger.voters().believes(peer)
+                        .filter(peer -> transport.voters().believes(peer)
                                 || peer.certificate().equals(hello.certificate()))
                         .isPresent();
     }

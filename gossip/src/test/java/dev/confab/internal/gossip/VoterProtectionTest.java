@@ -63,7 +63,7 @@ final class VoterProtectionTest {
     @Test
     void shouldRaiseTheLimitOfIncarnationsWithTheClock() {
         AtomicLong millis = new AtomicLong();
-        VoterProtection protection = new VoterProtection(node.messenger, millis::get);
+        VoterProtection protection = new VoterProtection(node.messenger.transport(), millis::get);
         long limit = VoterProtection.INCARNATION_LEAD_MAX.toMillis();
         Member refutation = new Member(voter.node(), voter.advertised(), limit + 1);
 
