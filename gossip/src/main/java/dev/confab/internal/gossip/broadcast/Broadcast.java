@@ -95,20 +95,9 @@ public final class Broadcast {
         return pushPeers.isAwaiting() || headAnnouncer.isPending(log.head()) || puller.isBusy();
     }
 
-    /** Takes in what a peer that is believed said of its head. */
-    public List<OutgoingBroadcast> onHead(PeerId from, Head head, long nowNanos) {
-        onNews(Sender.believed(from), head, nowNanos);
-        return puller.pullIfBehind(nowNanos);
-    }
-
-    /** As {@link #onMissing(Sender, Head, long)}, for a peer that is believed. */
+    /** A peer that is believed has come that far, and what is missing here is wanted at once. */
     public List<OutgoingBroadcast> onMissing(PeerId from, Head head, long nowNanos) {
-        return onMissing(Sender.believed(from), head, nowNanos);
-    }
-
-    /** The peer has come that far, and what is missing here is wanted at once. */
-    public List<OutgoingBroadcast> onMissing(Sender from, Head head, long nowNanos) {
-        heard(from, head, nowNanos);
+        heard(Sender.believed(from), head, nowNanos);
         return puller.pullIfBehind(nowNanos);
     }
 
@@ -133,7 +122,7 @@ public final class Broadcast {
             headAnnouncer.confirm(from.node());
         }
         if (message instanceof BroadcastMessage.News told) {
-            onNews(from, told.head(), nowNanos);
+            heard(from, told.head(), nowNanos + graceNanos(told.head(), options.graceNanos()));
             out.addAll(puller.pullIfBehind(nowNanos));
         } else if (message instanceof BroadcastMessage.Pull pull) {
             out.add(OutgoingBroadcast.of(from.node(), answers.answer(from, pull, nowNanos)));
@@ -177,11 +166,6 @@ public final class Broadcast {
 
     int snapshotsKept() {
         return answers.snapshotsKept();
-    }
-
-    private void onNews(Sender from, Head head, long nowNanos) {
-        pushPeers.heard(from.node());
-        heard(from, head, nowNanos + graceNanos(head, options.graceNanos()));
     }
 
     /** How long the push that leads to that head may still be on its way. */

@@ -40,7 +40,7 @@ public interface MembershipHost {
         return true;
     }
 
-    /** A peer told how far it has come; meant for {@code Broadcast.onHead}. */
+    /** A peer told how far it has come; meant for {@code Broadcast.onProbe}. */
     void onHead(PeerId from, Head head);
 
     /** A node is new in the table, or came again after it had left. */

@@ -88,7 +88,7 @@ final class BelievingVotersTest implements BroadcastHost, VoterTrust {
 
     @Test
     void shouldNotApplyAnInventedRangeAndAskAVoterAtOnce() {
-        long request = request(broadcast.onMissing(FOLLOWER, head(3), now));
+        long request = request(broadcast.onProbe(FOLLOWER, head(3), now));
 
         assertThat(words(receive(FOLLOWER, new Range(request, head(3), List.of(invented())))))
                 .containsExactly("pull to voter");
@@ -97,7 +97,7 @@ final class BelievingVotersTest implements BroadcastHost, VoterTrust {
 
     @Test
     void shouldTakeASignedRangeFromAFollower() {
-        List<OutgoingBroadcast> asked = broadcast.onMissing(FOLLOWER, head(5), now);
+        List<OutgoingBroadcast> asked = broadcast.onProbe(FOLLOWER, head(5), now);
         assertThat(words(asked)).containsExactly("pull to follower");
 
         assertThat(receive(FOLLOWER, signed(new Range(request(asked), head(5), entries(3, 5)))))
@@ -113,7 +113,7 @@ final class BelievingVotersTest implements BroadcastHost, VoterTrust {
         SnapshotId label = served.offer(log.head(), now);
         Sender impostor = new Sender(VOTER.node(), false, true);
 
-        List<OutgoingBroadcast> out = broadcast.onMissing(FOLLOWER, later.head(), now);
+        List<OutgoingBroadcast> out = broadcast.onProbe(FOLLOWER, later.head(), now);
         out = receive(impostor, new SnapshotOffer(request(out), label));
         assertThat(words(out)).containsExactly("pull to other-voter");
 
@@ -123,8 +123,7 @@ final class BelievingVotersTest implements BroadcastHost, VoterTrust {
         assertThat(log.head()).isEqualTo(head(2));
 
         now += OPTIONS.retryNanos();
-        wanted =
-                (PullChunk) broadcast.onMissing(VOTER, later.head(), now).get(0).message();
+        wanted = (PullChunk) broadcast.onProbe(VOTER, later.head(), now).get(0).message();
         receive(VOTER, served.chunk(wanted, now));
         assertThat(log.head()).isEqualTo(later.head());
     }
@@ -162,7 +161,7 @@ final class BelievingVotersTest implements BroadcastHost, VoterTrust {
     void shouldReportAClashOnlyIfAVoterConfirmsIt() {
         Head other = new Head(EPOCH, 2, Chain.EMPTY);
 
-        List<OutgoingBroadcast> out = broadcast.onMissing(FOLLOWER, other, now);
+        List<OutgoingBroadcast> out = broadcast.onProbe(FOLLOWER, other, now);
         receive(FOLLOWER, new Push(ONWARD, List.of(new Entry(other, new byte[1]))));
         assertThat(clashes).isEmpty();
 
@@ -204,7 +203,7 @@ final class BelievingVotersTest implements BroadcastHost, VoterTrust {
     @Test
     void shouldForgetAClaimThatNoVoterConfirmsAndFallAsleep() {
         candidates = NODES.subList(1, 20);
-        List<OutgoingBroadcast> out = broadcast.onMissing(FOLLOWER, new Head(new Epoch(9, 9), 1, Chain.EMPTY), now);
+        List<OutgoingBroadcast> out = broadcast.onProbe(FOLLOWER, new Head(new Epoch(9, 9), 1, Chain.EMPTY), now);
 
         for (int i = 0; i < PullSources.VOTERS_PER_ROUND_MAX; i++) {
             out = receive(new Sender(candidates.get(i), true, true), new Range(request(out), head(2), List.of()));
@@ -212,9 +211,7 @@ final class BelievingVotersTest implements BroadcastHost, VoterTrust {
 
         assertThat(out).isEmpty();
         assertThat(broadcast.isWaiting()).isFalse();
-        assertThat(broadcast.onMissing(FOLLOWER, head(9), now))
-                .as("in the pause")
-                .isEmpty();
+        assertThat(broadcast.onProbe(FOLLOWER, head(9), now)).as("in the pause").isEmpty();
     }
 
     @Test
@@ -239,7 +236,7 @@ final class BelievingVotersTest implements BroadcastHost, VoterTrust {
 
     @Test
     void shouldAskBusyVotersAgain() {
-        List<OutgoingBroadcast> out = broadcast.onMissing(OLD_RELEASE, head(3), now);
+        List<OutgoingBroadcast> out = broadcast.onProbe(OLD_RELEASE, head(3), now);
         out = receive(VOTER, new Later(request(out)));
         assertThat(receive(OTHER_VOTER, new Later(request(out)))).isEmpty();
 

@@ -126,9 +126,9 @@ class BroadcastTest implements BroadcastHost, EntryLog, Links {
 
     @Test
     void shouldGiveAPushItsTimeBeforeItPulls() {
-        assertThat(broadcast.onHead(B, head(9, 0), 0)).isEmpty();
+        assertThat(broadcast.onMessage(B, new News(head(9, 0)), 0)).isEmpty();
         assertThat(broadcast.onTick(GRACE - 1)).isEmpty();
-        assertThat(broadcast.onHead(B, head(10, 0), GRACE - 1)).isEmpty();
+        assertThat(broadcast.onMessage(B, new News(head(10, 0)), GRACE - 1)).isEmpty();
         assertThat(sent(broadcast.onTick(GRACE))).isInstanceOf(Pull.class);
     }
 
@@ -136,7 +136,7 @@ class BroadcastTest implements BroadcastHost, EntryLog, Links {
     void shouldPullAtOnceWhatAPushShowsToBeMissingOrIsFarAhead() {
         assertThat(sent(broadcast.onMessage(B, pushOf(7, 1), 0))).isInstanceOf(Pull.class);
         Broadcast other = broadcast();
-        assertThat(sent(other.onHead(B, head(500, 0), 0))).isInstanceOf(Pull.class);
+        assertThat(sent(other.onMessage(B, new News(head(500, 0)), 0))).isInstanceOf(Pull.class);
         Broadcast third = broadcast();
         assertThat(sent(third.onMissing(B, head(6, 0), 0))).isInstanceOf(Pull.class);
     }
@@ -184,11 +184,11 @@ class BroadcastTest implements BroadcastHost, EntryLog, Links {
     @Test
     void shouldPreferWhoBroughtItForwardToWhoClaimsAFarFuture() {
         // given a liar who was asked once
-        long request = ((Pull) sent(broadcast.onHead(B, head(Long.MAX_VALUE, 0), 0))).request();
+        long request = ((Pull) sent(broadcast.onMessage(B, new News(head(Long.MAX_VALUE, 0)), 0))).request();
         broadcast.onMessage(B, new Range(request, head(Long.MAX_VALUE, 0), List.of()), 1);
         // when another is ahead, and the liar goes on claiming
         broadcast.onMissing(C, head(9, 0), 2);
-        broadcast.onHead(B, head(Long.MAX_VALUE, 0), 3);
+        broadcast.onMessage(B, new News(head(Long.MAX_VALUE, 0)), 3);
         // then
         assertThat(broadcast.onTick(TIMEOUT).get(0).to()).containsExactly(C);
     }
@@ -318,7 +318,7 @@ class BroadcastTest implements BroadcastHost, EntryLog, Links {
         List<PeerId> second = pushedTo(commit(7, CONFIRM));
         assertThat(second).doesNotContain(dead).hasSameSizeAs(first).containsAll(first.subList(1, first.size()));
         // and when it is heard of, all is as before
-        broadcast.onHead(dead, head, CONFIRM);
+        broadcast.onMessage(dead, new News(head), CONFIRM);
         assertThat(pushedTo(commit(8, CONFIRM))).isEqualTo(first);
     }
 
@@ -334,12 +334,12 @@ class BroadcastTest implements BroadcastHost, EntryLog, Links {
 
     @Test
     void shouldReportAContradictionOncePerPeerAndNeverMerge() {
-        broadcast.onHead(B, head(5, 1), 0);
-        broadcast.onHead(B, head(5, 1), 1);
-        broadcast.onHead(C, new Head(new Epoch(1, 99), 50, Chain.EMPTY), 2);
+        broadcast.onMessage(B, new News(head(5, 1)), 0);
+        broadcast.onMessage(B, new News(head(5, 1)), 1);
+        broadcast.onMessage(C, new News(new Head(new Epoch(1, 99), 50, Chain.EMPTY)), 2);
         assertThat(events).containsExactly("clash b", "clash c");
-        broadcast.onHead(B, head, 3);
-        broadcast.onHead(B, head(5, 1), 4);
+        broadcast.onMessage(B, new News(head), 3);
+        broadcast.onMessage(B, new News(head(5, 1)), 4);
         assertThat(events).hasSize(3);
         assertThat(head).isEqualTo(head(5, 0));
     }
@@ -348,11 +348,11 @@ class BroadcastTest implements BroadcastHost, EntryLog, Links {
     void shouldGoOnWithADownloadAtAnotherPeer() {
         // given two of three chunks from b, which then falls silent
         SnapshotId label = SnapshotId.of(new EntrySnapshot(head(500, 0), TestSnapshots.of(STATE)), 10);
-        Pull pull = (Pull) sent(broadcast.onHead(B, head(500, 0), 0));
+        Pull pull = (Pull) sent(broadcast.onMessage(B, new News(head(500, 0)), 0));
         PullChunk zero = (PullChunk) sent(broadcast.onMessage(B, new SnapshotOffer(pull.request(), label), 1));
         PullChunk one = (PullChunk) sent(broadcast.onMessage(B, chunk(zero), 2));
         sent(broadcast.onMessage(B, chunk(one), 3));
-        broadcast.onHead(C, head(500, 0), 4);
+        broadcast.onMessage(C, new News(head(500, 0)), 4);
         // when
         List<OutgoingBroadcast> next = broadcast.onTick(2 * TIMEOUT);
         // then
@@ -367,7 +367,7 @@ class BroadcastTest implements BroadcastHost, EntryLog, Links {
     void shouldRejectSnapshotsThatAreTooLargeDamagedOrUntrue() {
         // too large
         SnapshotId large = SnapshotId.of(new EntrySnapshot(head(500, 0), TestSnapshots.of(new byte[1_001])), 10);
-        Pull pull = (Pull) sent(broadcast.onHead(B, head(500, 0), 0));
+        Pull pull = (Pull) sent(broadcast.onMessage(B, new News(head(500, 0)), 0));
         assertThat(broadcast.onMessage(B, new SnapshotOffer(pull.request(), large), 1))
                 .isEmpty();
         assertThat(events).containsExactly("rejected b: it has 1001 bytes, the limit snapshotBytesMax is 1000");

@@ -256,8 +256,8 @@ final class BroadcastSimulation {
                 trace.add(network.now(), number, () -> "told " + head + " by " + from);
                 send(
                         role.isProtected()
-                                ? broadcast.onMissing(sender, head, network.now())
-                                : broadcast.onHead(from, head, network.now()));
+                                ? broadcast.onProbe(sender, head, network.now())
+                                : broadcast.onMessage(from, new BroadcastMessage.News(head), network.now()));
             } else {
                 BroadcastMessage message = BroadcastCodec.decode(bytes);
                 Head own = log.head();

@@ -226,7 +226,10 @@ public final class Fleet implements Population {
             if (!probe.isAck()) {
                 sendProbe(node, delivery.from(), new Probe(node.log.head(), true), delivery.hops() + 1);
             }
-            send(node, node.broadcast.onHead(from, probe.head(), network.now()), delivery.hops() + 1);
+            send(
+                    node,
+                    node.broadcast.onMessage(from, new BroadcastMessage.News(probe.head()), network.now()),
+                    delivery.hops() + 1);
         } else {
             BroadcastMessage message = (BroadcastMessage) delivery.message();
             List<OutgoingBroadcast> out = node.broadcast.onMessage(from, message, network.now());
