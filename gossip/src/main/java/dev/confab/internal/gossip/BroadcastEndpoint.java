@@ -39,9 +39,6 @@ final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results
     /** What is larger is not pushed: peers learn of it by the next probe and pull it, in chunks if need be. */
     private static final int PUSH_BYTES_MAX = 6 * 1024 * 1024;
 
-    /** The largest store with what its versions and tombstones add. */
-    private static final int SNAPSHOT_BYTES_MAX = 1 << 30;
-
     private static final int RULES_WITH_CONTINUATIONS = 5;
 
     private static final int EARLY_ADDRESSES_MAX = 16;
@@ -78,8 +75,7 @@ final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results
         this.voterTrust = voters.isSet()
                 ? new CertificateTrust(transport, membership, voterFinder, this, gossipMessenger::run)
                 : null;
-        BroadcastOptions limits = BroadcastOptions.of(PUSH_BYTES_MAX, SNAPSHOT_BYTES_MAX);
-        this.broadcast = new Broadcast(entries, this, limits, random);
+        this.broadcast = new Broadcast(entries, this, BroadcastOptions.of(PUSH_BYTES_MAX), random);
     }
 
     /** @param isListening messages are dropped while it is false */

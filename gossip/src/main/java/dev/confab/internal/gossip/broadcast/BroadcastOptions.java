@@ -35,10 +35,10 @@ public record BroadcastOptions(
         long snapshotKeepNanos,
         int peersMax) {
 
-    public static final BroadcastOptions DEFAULT = of(1 << 20, 1 << 30);
+    public static final BroadcastOptions DEFAULT = of(1 << 20);
 
-    /** Returns the defaults with these two limits. */
-    public static BroadcastOptions of(int rangeBytesMax, int snapshotBytesMax) {
+    /** Returns the defaults with that limit. */
+    public static BroadcastOptions of(int rangeBytesMax) {
         return new BroadcastOptions(
                 /* requestTimeoutNanos= */ Duration.ofSeconds(2).toNanos(),
                 /* retryNanos= */ Duration.ofMillis(120).toNanos(),
@@ -50,7 +50,7 @@ public record BroadcastOptions(
                 /* earlyEntriesMax= */ 1_024,
                 /* earlyBytesMax= */ 8 << 20,
                 /* chunkBytes= */ 256 << 10,
-                snapshotBytesMax,
+                /* snapshotBytesMax= */ 1 << 30,
                 /* snapshotKeepNanos= */ Duration.ofSeconds(30).toNanos(),
                 /* peersMax= */ 256);
     }

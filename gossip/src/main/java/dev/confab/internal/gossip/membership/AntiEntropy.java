@@ -25,14 +25,12 @@ final class AntiEntropy {
 
     private final MemberStates memberStates;
     private final PiggybackBatch piggybackBatch;
-    private final MembershipOptions options;
     private long windowEndNanos;
     private int sentInWindow;
 
-    AntiEntropy(MemberStates memberStates, PiggybackBatch piggybackBatch, MembershipOptions options) {
+    AntiEntropy(MemberStates memberStates, PiggybackBatch piggybackBatch) {
         this.memberStates = memberStates;
         this.piggybackBatch = piggybackBatch;
-        this.options = options;
     }
 
     /** Compares the tables where the probe says how the other's is, or where its sender is unknown here. */
@@ -70,7 +68,7 @@ final class AntiEntropy {
     }
 
     void onTable(Member from, Table table, ClockReading at) {
-        boolean isToldOn = !options.isNew(at);
+        boolean isToldOn = !MembershipOptions.isNew(at);
         int words = 0;
         for (Update update : table.updates()) {
             Update word =
@@ -131,7 +129,7 @@ final class AntiEntropy {
 
     private boolean hasBudget(ClockReading at) {
         if (at.livedNanos() >= windowEndNanos) {
-            windowEndNanos = at.livedNanos() + options.probeIntervalNanos();
+            windowEndNanos = at.livedNanos() + MembershipOptions.PROBE_INTERVAL_NANOS;
             sentInWindow = 0;
         }
         return sentInWindow < MESSAGES_PER_INTERVAL_MAX;

@@ -43,7 +43,7 @@ final class FailureDetector {
 
     void onTick(ClockReading at) {
         if (nextRoundNanos < 0) { // not all nodes of a fleet in step
-            nextRoundNanos = at.livedNanos() + (long) (random.nextDouble() * options.probeIntervalNanos());
+            nextRoundNanos = at.livedNanos() + (long) (random.nextDouble() * MembershipOptions.PROBE_INTERVAL_NANOS);
         }
         if (current != null && current.isDueForHelp(at)) {
             askForHelp(current);
@@ -52,7 +52,7 @@ final class FailureDetector {
             if (current != null) {
                 conclude(current, at);
             }
-            begin(at, options.isNew(at) || random.nextInt(MembershipOptions.PROBES_PER_DIGEST) == 0);
+            begin(at, MembershipOptions.isNew(at) || random.nextInt(MembershipOptions.PROBES_PER_DIGEST) == 0);
         }
     }
 
@@ -91,7 +91,7 @@ final class FailureDetector {
     }
 
     private void begin(ClockReading at, boolean isWithDigest) {
-        nextRoundNanos = at.livedNanos() + memberStates.health().scaled(options.probeIntervalNanos());
+        nextRoundNanos = at.livedNanos() + memberStates.health().scaled(MembershipOptions.PROBE_INTERVAL_NANOS);
         current = null;
         Optional<PeerId> target =
                 memberStates.turn().next(() -> memberStates.table().rows().keySet(), memberStates::isLivingPeer);

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberStates {
 
-    private final MembershipOptions options;
     private final MembershipHost host;
     private final MemberTable table;
     private final ProbeOrder turn;
@@ -29,7 +28,6 @@ final class MemberStates {
 
     MemberStates(Member self, MembershipOptions options, MembershipHost host, Random random) {
         this.self = self;
-        this.options = options;
         this.host = host;
         this.random = random;
         this.table = new MemberTable(options.membersMax(), host::onForgotten);
@@ -185,7 +183,7 @@ final class MemberStates {
         suspicions.remove(id);
         if (heard.accuser() != null) {
             witness(id);
-            long min = options.suspicionMinNanos(table.living());
+            long min = MembershipOptions.suspicionMinNanos(table.living());
             suspicions.put(
                     id,
                     new Suspicion(

@@ -75,10 +75,10 @@ public final class Membership {
         this.memberStates = new MemberStates(self, options, host, random);
         this.piggybackBatch = new PiggybackBatch(memberStates, host);
         this.detector = new FailureDetector(memberStates, piggybackBatch, options, random);
-        this.pauseRecovery = new PauseRecovery(memberStates, piggybackBatch, options, random);
-        long helpNanos = options.probeIntervalNanos() - options.probeTimeoutNanos();
+        this.pauseRecovery = new PauseRecovery(memberStates, piggybackBatch, random);
+        long helpNanos = MembershipOptions.PROBE_INTERVAL_NANOS - options.probeTimeoutNanos();
         this.indirectProbes = new IndirectProbes(memberStates, piggybackBatch, random, helpNanos * 4 / 5);
-        this.antiEntropy = new AntiEntropy(memberStates, piggybackBatch, options);
+        this.antiEntropy = new AntiEntropy(memberStates, piggybackBatch);
         this.partitionHealer = new PartitionHealer(memberStates, piggybackBatch, options, random);
     }
 
@@ -298,7 +298,7 @@ public final class Membership {
 
     private void tellNews(ClockReading at) {
         if (at.livedNanos() >= nextNewsNanos && !memberStates.news().isEmpty()) {
-            nextNewsNanos = at.livedNanos() + options.newsIntervalNanos();
+            nextNewsNanos = at.livedNanos() + MembershipOptions.NEWS_INTERVAL_NANOS;
             memberStates
                     .turn()
                     .pick(MembershipOptions.NEWS_FANOUT, memberStates::isLivingPeer)

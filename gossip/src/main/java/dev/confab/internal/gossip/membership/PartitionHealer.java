@@ -31,7 +31,6 @@ final class PartitionHealer {
 
     private final MemberStates memberStates;
     private final PiggybackBatch piggybackBatch;
-    private final MembershipOptions options;
     private final Random random;
     private final Set<Address> seeds = new LinkedHashSet<>();
     private final Set<Address> discovered = new LinkedHashSet<>();
@@ -45,7 +44,6 @@ final class PartitionHealer {
             MemberStates memberStates, PiggybackBatch piggybackBatch, MembershipOptions options, Random random) {
         this.memberStates = memberStates;
         this.piggybackBatch = piggybackBatch;
-        this.options = options;
         this.random = random;
         Member self = memberStates.self();
         options.seeds().stream()
@@ -63,9 +61,8 @@ final class PartitionHealer {
 
     /** When it looks next, in lived time. */
     long dueNanos() {
-        return lastNanos < 0
-                ? 0
-                : lastNanos + (isAlone() ? options.probeIntervalNanos() : options.reunionIntervalNanos());
+        long pauseNanos = isAlone() ? MembershipOptions.PROBE_INTERVAL_NANOS : MembershipOptions.REUNION_INTERVAL_NANOS;
+        return lastNanos < 0 ? 0 : lastNanos + pauseNanos;
     }
 
     private boolean isAlone() {

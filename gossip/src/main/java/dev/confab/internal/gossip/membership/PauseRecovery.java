@@ -15,22 +15,20 @@ final class PauseRecovery {
 
     private final MemberStates memberStates;
     private final PiggybackBatch piggybackBatch;
-    private final MembershipOptions options;
     private final Random random;
     private int left;
     private long nextNanos;
 
-    PauseRecovery(MemberStates memberStates, PiggybackBatch piggybackBatch, MembershipOptions options, Random random) {
+    PauseRecovery(MemberStates memberStates, PiggybackBatch piggybackBatch, Random random) {
         this.memberStates = memberStates;
         this.piggybackBatch = piggybackBatch;
-        this.options = options;
         this.random = random;
     }
 
     /** This node stood still. */
     void begin(ClockReading at) {
         left = TIMES;
-        nextNanos = at.livedNanos() + options.newsIntervalNanos();
+        nextNanos = at.livedNanos() + MembershipOptions.NEWS_INTERVAL_NANOS;
     }
 
     /** When it asks next, in lived time. */
@@ -41,7 +39,7 @@ final class PauseRecovery {
     void onTick(ClockReading at) {
         if (left > 0 && at.livedNanos() >= nextNanos) {
             left--;
-            nextNanos = at.livedNanos() + options.newsIntervalNanos();
+            nextNanos = at.livedNanos() + MembershipOptions.NEWS_INTERVAL_NANOS;
             memberStates.turn().pick(MembershipOptions.NEWS_FANOUT, memberStates::isLivingPeer).stream()
                     .map(memberStates.table()::get)
                     .forEach(row -> piggybackBatch.probe(row.member(), random.nextLong(), false));

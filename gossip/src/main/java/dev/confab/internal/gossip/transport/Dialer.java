@@ -12,10 +12,14 @@ import io.netty.handler.ssl.SslHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** Opens connections: finds the host, connects, protects, says hello. Confined to the transport thread. */
 final class Dialer {
+
+    /** How long a TCP connection may take to open. */
+    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     private final ConnectionContext connectionContext;
     private final HostResolver resolver;
@@ -94,8 +98,7 @@ final class Dialer {
                 .group(connectionContext.loop())
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
-                        Math.max(1, connectionContext.options().connectTimeout().toMillis()))
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis())
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {

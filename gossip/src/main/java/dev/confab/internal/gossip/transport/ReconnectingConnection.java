@@ -114,8 +114,7 @@ final class ReconnectingConnection {
         if (dialer.isResolving()) { // a lookup has no timeout
             dialledAtNanos = System.nanoTime();
         }
-        TransportOptions options = connectionContext.options();
-        Duration max = options.connectTimeout().plus(options.handshakeTimeout());
+        Duration max = Dialer.CONNECT_TIMEOUT.plus(connectionContext.options().handshakeTimeout());
         return !dialling.isDone() && System.nanoTime() - dialledAtNanos < max.toNanos();
     }
 

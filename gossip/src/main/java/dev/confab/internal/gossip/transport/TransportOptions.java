@@ -18,8 +18,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a {@link NettyTransport} is, where it listens, whom it lets in and how patient it is. Immutable, the random source
- * aside.
+ * Who a {@link NettyTransport} is, where it listens, whom it lets in and how patient it is. Immutable, the random source aside.
  *
  * @param cluster the cluster's name; connections between different names are refused
  * @param node this node's name
@@ -35,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  * @param subjectRules who may use each subject
  * @param traffic how each subject travels
  * @param limits the bounds
- * @param connectTimeout how long a TCP connection may take to open
  * @param handshakeTimeout how long TLS and hellos together may take
  * @param silenceMax how long a peer may be silent after something was sent to it before the connection counts as lost. An idle connection is pinged
  *     after twice this time
@@ -59,7 +57,6 @@ public record TransportOptions(
         Function<String, SubjectRule> subjectRules,
         Function<String, Traffic> traffic,
         TransportLimits limits,
-        Duration connectTimeout,
         Duration handshakeTimeout,
         Duration silenceMax,
         Duration backoffMin,
@@ -68,7 +65,6 @@ public record TransportOptions(
         Vitals vitals) {
 
     private static final int CLUSTER_BYTES_MAX = 255;
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     /** Starts from the defaults: loopback, a port chosen by the system, no TLS. */
     public static Builder builder(String cluster, PeerId node) {
@@ -246,7 +242,6 @@ public record TransportOptions(
                     subjectRules,
                     traffic,
                     limits,
-                    CONNECT_TIMEOUT,
                     handshakeTimeout,
                     silenceMax,
                     backoffMin,

@@ -19,13 +19,6 @@ public final class MembershipVariants {
     }
 
     private static MembershipOptions of(long probeTimeoutNanos, long retentionNanos) {
-        return new MembershipOptions(
-                DEFAULT.seeds(),
-                DEFAULT.probeIntervalNanos(),
-                probeTimeoutNanos,
-                DEFAULT.newsIntervalNanos(),
-                DEFAULT.reunionIntervalNanos(),
-                retentionNanos,
-                DEFAULT.membersMax());
+        return new MembershipOptions(DEFAULT.seeds(), probeTimeoutNanos, retentionNanos, DEFAULT.membersMax());
     }
 }
