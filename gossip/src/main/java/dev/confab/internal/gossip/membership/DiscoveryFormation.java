@@ -247,8 +247,6 @@ public final class DiscoveryFormation implements FormationProtocol {
 
     private void begin(FoundingRecord founding) {
         record = founding;
-        outcome = founding.hasFounder(self.name(), self.nonce())
-                ? new FormationOutcome.Form(founding)
-                : new FormationOutcome.Join(founding);
+        outcome = FormationOutcome.of(founding, self);
     }
 }

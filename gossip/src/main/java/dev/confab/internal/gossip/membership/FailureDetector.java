@@ -71,16 +71,11 @@ final class FailureDetector {
                 : OptionalLong.empty();
     }
 
-    /** An answer of the target itself. */
+    /** An answer of the target, directly or by way of a peer that was asked for help. */
     void onAck(PeerId from, long number) {
         if (current != null && current.isAbout(from, number)) {
             current.isAnswered = true;
         }
-    }
-
-    /** An answer of the target, by way of a peer that was asked for help. */
-    void onRelayed(long number, PeerId target) {
-        onAck(target, number);
     }
 
     /** A peer that was asked for help had no answer either. */

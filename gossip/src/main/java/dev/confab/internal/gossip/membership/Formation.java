@@ -48,12 +48,15 @@ public final class Formation implements FormationProtocol {
     private Optional<FoundingRecord> settled = Optional.empty();
     private boolean isVisitor;
 
-    private Formation(Founder self, List<Seed> seeds, boolean isSeed, Random random, long intervalNanos) {
+    private Formation(Founder self, List<Seed> seeds, boolean isAlone, Random random, long intervalNanos) {
+        if (seeds.size() > Seed.SEEDS_MAX) {
+            throw new IllegalArgumentException("seeds must be at most " + Seed.SEEDS_MAX + ", were " + seeds.size());
+        }
         this.self = self;
         this.intervalNanos = intervalNanos;
         this.random = random;
         this.seedTexts = seeds.stream().map(Seed::toString).sorted().toList();
-        this.isSeed = isSeed;
+        this.isSeed = isAlone || seeds.stream().anyMatch(seed -> seed.means(self.name(), self.address()));
         for (Seed seed : seeds) {
             if (!seed.means(self.name(), self.address())) {
                 seedProbes.add(new SeedProbe(seed, intervalNanos));
@@ -70,7 +73,7 @@ public final class Formation implements FormationProtocol {
      * @param random numbers the probes; must differ between two lives of one node
      */
     public static Formation begin(Founder self, List<Seed> seeds, Random random, long probeIntervalNanos) {
-        return begin(self, seeds, seeds.isEmpty(), random, probeIntervalNanos);
+        return new Formation(self, seeds, seeds.isEmpty(), random, probeIntervalNanos);
     }
 
     /**
@@ -78,16 +81,7 @@ public final class Formation implements FormationProtocol {
      * and makes no cluster of its own. The rest is as with {@link #begin}.
      */
     public static Formation seek(Founder self, List<Seed> seeds, Random random, long probeIntervalNanos) {
-        return begin(self, seeds, false, random, probeIntervalNanos);
-    }
-
-    private static Formation begin(
-            Founder self, List<Seed> seeds, boolean isAlone, Random random, long probeIntervalNanos) {
-        if (seeds.size() > Seed.SEEDS_MAX) {
-            throw new IllegalArgumentException("seeds must be at most " + Seed.SEEDS_MAX + ", were " + seeds.size());
-        }
-        boolean isSeed = isAlone || seeds.stream().anyMatch(seed -> seed.means(self.name(), self.address()));
-        return new Formation(self, seeds, isSeed, random, probeIntervalNanos);
+        return new Formation(self, seeds, false, random, probeIntervalNanos);
     }
 
     /** Returns the formation of a node whose disk knows its cluster: it asks nothing and answers those who ask. */
@@ -152,9 +146,7 @@ public final class Formation implements FormationProtocol {
     public void settle(FoundingRecord record) {
         settled = Optional.of(record);
         if (!isDecided()) {
-            outcome = record.hasFounder(self.name(), self.nonce())
-                    ? new FormationOutcome.Form(record)
-                    : new FormationOutcome.Join(record);
+            outcome = FormationOutcome.of(record, self);
         }
     }
 
@@ -239,8 +231,7 @@ public final class Formation implements FormationProtocol {
     }
 
     private void follow(FoundingRecord record) {
-        boolean isFounder = isSeed && record.hasFounder(self.name(), self.nonce());
-        outcome = isFounder ? new FormationOutcome.Form(record) : new FormationOutcome.Join(record);
+        outcome = isSeed ? FormationOutcome.of(record, self) : new FormationOutcome.Join(record);
     }
 
     /** All candidates once each seed's answer is valid, this node among them; else none. */

@@ -3,6 +3,11 @@ package dev.confab.internal.gossip.membership;
 /** What a {@link FormationProtocol} has come to. Immutable. */
 public sealed interface FormationOutcome {
 
+    /** What that founding means for this node. */
+    static FormationOutcome of(FoundingRecord record, Founder self) {
+        return record.hasFounder(self.name(), self.nonce()) ? new Form(record) : new Join(record);
+    }
+
     /** Found the cluster with these voters, this node among them. The other founders come to the same record. */
     record Form(FoundingRecord record) implements FormationOutcome {}
 

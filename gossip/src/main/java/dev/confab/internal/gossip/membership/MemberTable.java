@@ -11,10 +11,12 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,23 +107,20 @@ final class MemberTable {
         over.forEach(this::forget);
     }
 
-    /** The gone, in the order in which this node heard of it. */
-    List<Member> gone() {
-        List<Member> gone = new ArrayList<>();
-        for (PeerId id : goneSinceNanos.keySet()) {
-            MemberView row = rows.get(id);
-            if (row != null) {
-                gone.add(row.member());
-            }
-        }
-        return gone;
+    /** The dead, in the order in which this node heard of it. */
+    List<Member> dead() {
+        return gone().map(MemberView::member)
+                .filter(member -> member.state() == MemberState.DEAD)
+                .toList();
+    }
+
+    private Stream<MemberView> gone() {
+        return goneSinceNanos.keySet().stream().map(rows::get).filter(Objects::nonNull);
     }
 
     /** The members that have {@linkplain MemberView#hasVanished vanished}, as many as fit into one message. */
     List<Update> vanished(long nowNanos) {
-        return goneSinceNanos.keySet().stream()
-                .map(rows::get)
-                .filter(row -> row.hasVanished(nowNanos))
+        return gone().filter(row -> row.hasVanished(nowNanos))
                 .limit(MembershipMessage.Table.MEMBERS_MAX)
                 .map(row -> update(row.member(), nowNanos))
                 .toList();

@@ -249,7 +249,7 @@ public final class Membership {
             hearNews(from, relayed.updates(), at);
             host.onHead(relayed.target(), relayed.probePayload().head());
             confirm(relayed.target(), relayed.number(), relayed.probePayload().head(), relayed.viewAgeMillis());
-            detector.onRelayed(relayed.number(), relayed.target());
+            detector.onAck(relayed.target(), relayed.number());
         } else if (message instanceof Nack nack) {
             hear(from, nack.probePayload(), nack.updates(), at);
             detector.onNack(from.id(), nack.number());

@@ -1,6 +1,5 @@
 package dev.confab.internal.gossip.membership;
 
-import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import java.util.ArrayList;
@@ -106,7 +105,7 @@ final class PartitionHealer {
     }
 
     private void askOneOf(List<Address> unheard, long nowNanos) {
-        List<Member> dead = dead();
+        List<Member> dead = memberStates.table().dead();
         int choices = unheard.size() + dead.size();
         int choice = choices == 0 ? 0 : random.nextInt(choices);
         if (choice < unheard.size()) {
@@ -144,11 +143,5 @@ final class PartitionHealer {
         return peer != null
                 && (memberStates.isLivingPeer(peer)
                         || peer.equals(memberStates.self().id()));
-    }
-
-    private List<Member> dead() {
-        return memberStates.table().gone().stream()
-                .filter(member -> member.state() == MemberState.DEAD)
-                .toList();
     }
 }
