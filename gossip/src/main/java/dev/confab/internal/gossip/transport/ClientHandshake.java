@@ -10,6 +10,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -36,16 +37,9 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        long nanos = connectionContext.options().handshakeTimeout().toNanos();
-        deadline = context.executor()
-                .schedule(
-                        () -> fail(
-                                context,
-                                Kind.NOT_SENT,
-                                "no hello within " + connectionContext.options().handshakeTimeout(),
-                                null),
-                        nanos,
-                        TimeUnit.NANOSECONDS);
+        Duration timeout = connectionContext.options().handshakeTimeout();
+        Runnable giveUp = () -> fail(context, Kind.NOT_SENT, "no hello within " + timeout);
+        deadline = context.executor().schedule(giveUp, timeout.toNanos(), TimeUnit.NANOSECONDS);
         context.writeAndFlush(HelloCodec.write(connectionContext.hello()));
         context.fireChannelActive();
     }
@@ -56,11 +50,11 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         if (frame instanceof Frame.Refusal refusal) {
-            fail(context, kindOfRefusal(context), "refused this node: " + refusal.reason(), null);
+            fail(context, kindOfRefusal(context), "refused this node: " + refusal.reason());
         } else if (frame instanceof Frame.Greeting greeting) {
             welcome(context, greeting);
         } else {
-            fail(context, Kind.NOT_SENT, "answered the hello with a frame of type " + frame.type(), null);
+            fail(context, Kind.NOT_SENT, "answered the hello with a frame of type " + frame.type());
         }
     }
 
@@ -73,7 +67,7 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
             dialledConnection.complete(new DialledConnection(context.channel(), peer));
             context.pipeline().remove(this);
         } catch (StrangerException e) {
-            fail(context, kindOfRefusal(context), "is not of this cluster: " + e.getMessage(), null);
+            fail(context, kindOfRefusal(context), "is not of this cluster: " + e.getMessage());
         }
     }
 
@@ -128,9 +122,9 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
                 + FailureText.TLS_ON_BOTH_SIDES + ", or see its log";
     }
 
-    private void fail(ChannelHandlerContext context, Kind kind, String reason, @Nullable Throwable cause) {
+    private void fail(ChannelHandlerContext context, Kind kind, String reason) {
         cancelDeadline();
-        dialledConnection.completeExceptionally(new TransportException(kind, to + " " + reason, cause));
+        dialledConnection.completeExceptionally(new TransportException(kind, to + " " + reason, null));
         context.close();
     }
 

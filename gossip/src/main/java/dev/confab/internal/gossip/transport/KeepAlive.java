@@ -30,12 +30,12 @@ abstract sealed class KeepAlive extends ChannelDuplexHandler {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        timer.add(this, context);
+        timer.connections.put(this, context);
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
-        timer.remove(this);
+        timer.connections.remove(this);
     }
 
     @Override
@@ -57,9 +57,10 @@ abstract sealed class KeepAlive extends ChannelDuplexHandler {
     abstract void onTick(ChannelHandlerContext context);
 
     final void timeOut(ChannelHandlerContext context, int ticks) {
-        context.fireExceptionCaught(new IOException("nothing was heard for " + timer.millis(ticks) + " ms"));
+        long millis = TimeUnit.NANOSECONDS.toMillis(ticks * timer.tickNanos);
+        context.fireExceptionCaught(new IOException("nothing was heard for " + millis + " ms"));
         var unused = context.close(); // an Error may have kept the handlers from it
-        timer.remove(this);
+        timer.connections.remove(this);
     }
 
     /** Expects to hear something after each write. Pings if that is overdue, or if the connection is idle. */
@@ -148,18 +149,6 @@ abstract sealed class KeepAlive extends ChannelDuplexHandler {
 
         Timer(Duration silenceMax) {
             this.tickNanos = Math.max(1, silenceMax.toNanos() / KeepAlive.SILENCE_TICKS);
-        }
-
-        void add(KeepAlive keepAlive, ChannelHandlerContext context) {
-            connections.put(keepAlive, context);
-        }
-
-        void remove(KeepAlive keepAlive) {
-            connections.remove(keepAlive);
-        }
-
-        long millis(int ticks) {
-            return TimeUnit.NANOSECONDS.toMillis(ticks * tickNanos);
         }
 
         long tickNanos() {

@@ -62,12 +62,7 @@ final class PendingSend {
     }
 
     void fail(Kind kind, String message, @Nullable Throwable cause) {
-        fail(new TransportException(kind, message, cause));
-    }
-
-    void fail(TransportException failure) {
-        CompletableFuture<?> future = reply != null ? reply : written;
-        future.completeExceptionally(failure);
+        outcome().completeExceptionally(new TransportException(kind, message, cause));
     }
 
     /** It is in the channel's buffer: from here on it may be heard, however late. */
@@ -86,7 +81,10 @@ final class PendingSend {
     }
 
     boolean isDone() {
-        CompletableFuture<?> future = reply != null ? reply : written;
-        return future.isDone();
+        return outcome().isDone();
+    }
+
+    private CompletableFuture<?> outcome() {
+        return reply != null ? reply : written;
     }
 }
