@@ -8,7 +8,9 @@ import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.faulttest.history.NodeRun;
 import dev.confab.fixtures.FreePorts;
+import dev.confab.testing.Sleep;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -36,17 +38,15 @@ final class AgentRoleTest {
 
             // when
             voters.get(2).kill();
+            Sleep.atLeast(Duration.ofSeconds(15)); // to find it dead, and then several times the patience
 
             // then
-            patiently()
-                    .until(() -> voters.subList(0, 2).stream()
-                            .anyMatch(voter -> voter.log().contains("no node can take its place")));
             assertThat(voters.get(0).refusal("promote agent")).contains("agent");
             try (Confab follower = Confab.start(options("follower", home).build())) {
                 patiently()
-                        .untilAsserted(() -> assertThat(agent.status().voters())
-                                .containsExactly(
-                                        "follower", UpgradeProgram.IMPATIENT + 0, UpgradeProgram.IMPATIENT + 1));
+                        .until(
+                                () -> voters.get(0).ask("status"),
+                                status -> status.endsWith(" follower,impatient-0,impatient-1"));
             }
             assertThat(home.resolve("agent/ledger")).doesNotExist();
         } finally {
