@@ -2,6 +2,7 @@ package dev.confab.cli;
 
 import dev.confab.access.InvalidTokenException;
 import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.write.WriteOptions;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.NodeMessages;
 import java.util.List;
@@ -14,9 +15,12 @@ public abstract class ClusterCommand extends ProgramCommand {
     /** Does it. What it throws is told by {@link Failure}. */
     protected abstract Report run(ClusterClient cluster);
 
-    /** Whether these arguments make it write. A member then acts with the user's token if there is one, else with its certificate. */
+    /**
+     * Whether these arguments make it write: by default, if the command takes a reason for the history. A member then acts with the user's
+     * token if there is one, else with its certificate.
+     */
     protected boolean isWriting() {
-        return false;
+        return spec().findOption(WriteOptions.REASON) != null;
     }
 
     /** Whether a member's node gets the keys of {@code --key-file}. */

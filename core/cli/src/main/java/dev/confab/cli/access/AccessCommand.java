@@ -52,9 +52,4 @@ public final class AccessCommand extends PermissionCommand {
                         "exactReads",
                         exactReads.isEmpty() ? null : exactReads));
     }
-
-    @Override
-    protected boolean isWriting() {
-        return false;
-    }
 }

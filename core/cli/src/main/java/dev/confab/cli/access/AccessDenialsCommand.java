@@ -16,9 +16,4 @@ final class AccessDenialsCommand extends PermissionCommand {
         DenialReport denials = DenialReport.ask(cluster, any -> true);
         return Report.done(denials.text(), denials.json()).with(DenialReport.SINCE + "\n", Json.object());
     }
-
-    @Override
-    protected boolean isWriting() {
-        return false;
-    }
 }

@@ -67,9 +67,4 @@ final class AccessExplainCommand extends PermissionCommand {
                     + " is a voter's certificate, which administers everything");
         }
     }
-
-    @Override
-    protected boolean isWriting() {
-        return false;
-    }
 }

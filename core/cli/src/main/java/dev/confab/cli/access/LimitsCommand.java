@@ -20,11 +20,6 @@ import picocli.CommandLine.Parameters;
 public final class LimitsCommand extends PermissionCommand {
 
     @Override
-    protected boolean isWriting() {
-        return false;
-    }
-
-    @Override
     protected Report run(ClusterClient cluster) {
         LimitList list = cluster.send(ApiRequest.get("limits"), LimitList.class);
         Table table = new Table("LIMIT", "USED", "MAX");

@@ -10,11 +10,6 @@ import java.util.Optional;
 public abstract class PermissionCommand extends ClusterCommand {
 
     @Override
-    protected boolean isWriting() {
-        return true;
-    }
-
-    @Override
     protected final Optional<String> url() {
         return program().settings().urlWithoutAlternative();
     }

@@ -27,11 +27,6 @@ import picocli.CommandLine.Parameters;
 public final class QuotaCommand extends PermissionCommand {
 
     @Override
-    protected boolean isWriting() {
-        return false;
-    }
-
-    @Override
     protected Report run(ClusterClient cluster) {
         QuotaList list = list(cluster, program());
         Table table = new Table("PREFIX", "BOUND", "USED", "MAX");

@@ -18,11 +18,6 @@ public abstract class WriteCommand extends ClusterCommand {
     @Mixin
     protected final WaitOption wait = new WaitOption();
 
-    @Override
-    protected boolean isWriting() {
-        return true;
-    }
-
     /** Returns a write with the user's name and reason. */
     protected final ApiRequest request(String method, String operation) {
         return writeOptions.addTo(ApiRequest.of(method, operation));

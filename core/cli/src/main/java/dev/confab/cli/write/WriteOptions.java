@@ -7,7 +7,9 @@ import picocli.CommandLine.Option;
 /** What the history keeps beside a change.  */
 public final class WriteOptions {
 
-    @Option(names = "--because", paramLabel = "REASON", description = "Why, for the history.")
+    public static final String REASON = "--because";
+
+    @Option(names = REASON, paramLabel = "REASON", description = "Why, for the history.")
     private String reason = "";
 
     @Option(
