@@ -1,8 +1,8 @@
 package dev.confab.cli;
 
-import dev.confab.Author;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.write.Approval;
 import dev.confab.internal.json.Json;
 import dev.confab.runtime.NewestCopy;
@@ -47,12 +47,9 @@ final class BackupCommand extends MemberCommand {
     }
 
     @Override
-    boolean needsHistory() {
-        return true;
-    }
-
-    @Override
-    Report run(Confab confab, Author author) {
+    protected Report run(ClusterClient cluster) {
+        cluster.awaitHistory();
+        Confab confab = cluster.member().orElseThrow().node();
         if (!program().settings().voters().isEmpty() && Connection.isBehindPeers(confab)) {
             program()
                     .warn(

@@ -1,8 +1,8 @@
 package dev.confab.cli;
 
 import dev.confab.Author;
-import dev.confab.Confab;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.json.Members;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -14,8 +14,8 @@ import picocli.CommandLine.Command;
 final class UpgradeRulesCommand extends AdminCommand {
 
     @Override
-    Report run(Confab confab, Author author) {
+    Members change(Author author) {
         await(author.upgradeRules());
-        return Report.done("done\n", Json.object("upgraded", true));
+        return Json.object("upgraded", true);
     }
 }

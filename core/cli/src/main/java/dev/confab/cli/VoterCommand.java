@@ -1,8 +1,8 @@
 package dev.confab.cli;
 
 import dev.confab.Author;
-import dev.confab.Confab;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.json.Members;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Parameters;
 
@@ -15,8 +15,8 @@ abstract class VoterCommand extends AdminCommand {
     abstract CompletableFuture<Void> begin(Author author, String name);
 
     @Override
-    final Report run(Confab confab, Author author) {
+    final Members change(Author author) {
         await(begin(author, node));
-        return Report.done("done\n", Json.object("node", node));
+        return Json.object("node", node);
     }
 }
