@@ -14,6 +14,7 @@ import dev.confab.cli.write.Approval;
 import dev.confab.cli.write.Preview;
 import dev.confab.cli.write.Written;
 import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
 import dev.confab.internal.api.message.PlanMessages.PlanBody;
 import dev.confab.internal.api.message.PlanMessages.PlanView;
 import dev.confab.internal.api.message.PlanMessages.SavedPlan;
@@ -137,11 +138,11 @@ public final class PlanCommand extends ClusterCommand {
     private Report report(PlanView view, DryRunView dryRun) {
         SavedPlan plan = view.plan();
         Optional<String> refusal = dryRun.refusal().map(Problem::read).map(Failure::text);
-        List<Diff> differences =
-                Diff.all(dryRun.differences()).stream().map(Preview::titled).toList();
+        List<DifferenceView> differences = Preview.titled(dryRun);
         int keys = Diff.keys(differences) + view.reordered().size();
+        boolean showsMoves = Diff.reorders(differences); // a node of 0.5.0 reports no moves
         String moves = Escapes.lines(view.reordered().entrySet().stream()
-                .filter(each -> differences.stream().noneMatch(Diff::reorders)) // a node of 0.5.0 reports no moves
+                .filter(each -> !showsMoves)
                 .map(each -> "order of " + each.getKey() + ": " + each.getValue()));
         boolean differs = keys > 0
                 || refusal.isPresent()

@@ -8,7 +8,7 @@ import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.rollout.RolloutNotices;
 import dev.confab.cli.sealing.KeyFiles;
-import dev.confab.history.Comparison;
+import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
 import dev.confab.internal.json.Json;
 import java.util.List;
@@ -53,17 +53,21 @@ public final class DiffCommand extends ClusterCommand {
                 .withText("with", other)
                 .withText("from", from == null ? null : PastMoment.fixed(from))
                 .withText("to", to == null ? null : PastMoment.fixed(to));
-        Diff diff = Diff.of(cluster.send(request, DifferenceView.class)).without(this::isOnlyResealed);
-        List<Diff> diffs = List.of(diff);
-        var sides = diff.comparison();
+        DifferenceView sides = cluster.send(request, DifferenceView.class);
+        List<ChangeView> changes =
+                sides.changes().stream().filter(this::differsInPlaintext).toList();
+        List<DifferenceView> diffs = List.of(sides.with(sides.from(), sides.to(), changes));
         var json = Json.object("from", sides.from(), "to", sides.to(), "changes", Diff.json(diffs));
         Report report = Report.done(Diff.text(diffs), json.withAll(Diff.effects(diffs)));
         return report.with(RolloutNotices.of(cluster, other == null ? List.of(namespace) : List.of(namespace, other)));
     }
 
-    private boolean isOnlyResealed(String key, Comparison.Values values) {
+    /** A value may only have been resealed. */
+    private boolean differsInPlaintext(ChangeView change) {
         KeyFiles keys = program().keyFiles();
-        return keys.open(namespace, key, values.before())
-                .equals(keys.open(other == null ? namespace : other, key, values.after()));
+        String second = other == null ? namespace : other;
+        return !change.before()
+                .map(value -> keys.open(namespace, change.key(), value))
+                .equals(change.after().map(value -> keys.open(second, change.key(), value)));
     }
 }

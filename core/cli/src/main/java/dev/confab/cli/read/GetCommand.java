@@ -1,7 +1,6 @@
 package dev.confab.cli.read;
 
 import dev.confab.cli.ClusterCommand;
-import dev.confab.cli.Diff;
 import dev.confab.cli.ExitCode;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
@@ -9,6 +8,7 @@ import dev.confab.cli.Secrets;
 import dev.confab.cli.Table;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.RolloutMessages.RolloutView;
 import dev.confab.internal.api.message.ValueMessages.KeyView;
 import dev.confab.internal.api.message.ValueMessages.ListedNamespace;
@@ -51,9 +51,10 @@ public final class GetCommand extends ClusterCommand {
     }
 
     private boolean hasCandidate(RolloutView rollout) {
-        return Diff.all(rollout.differences()).stream()
+        return rollout.differences().stream()
                 .anyMatch(diff -> diff.namespace().equals(namespace)
-                        && (key == null || diff.comparison().keys().contains(key)));
+                        && (key == null
+                                || diff.changes().stream().map(ChangeView::key).anyMatch(key::equals)));
     }
 
     private static Report namespaces(ClusterClient cluster) {

@@ -57,7 +57,7 @@ public final class RolloutCommand extends ClusterCommand {
                 .with("reason", rollout.reason())
                 .with("revision", rollout.revision())
                 .with("note", rollout.note())
-                .with("changes", Diff.jsonByNamespace(Diff.all(rollout.differences())))
+                .with("changes", Diff.jsonByNamespace(rollout.differences()))
                 .with("nodes", rollout.nodes());
     }
 

@@ -33,7 +33,7 @@ final class RolloutShowCommand extends ClusterCommand {
         Map<String, Object> json = RolloutCommand.json(rollout);
         json.putAll(Json.object("evidence", evidence, "otherNodes", rollout.otherNodes()));
         Report shown = Report.done(
-                Escapes.line(rollout.summary()) + "\n" + Diff.text(Diff.all(rollout.differences()))
+                Escapes.line(rollout.summary()) + "\n" + Diff.text(rollout.differences())
                         + (rollout.phase().isOpen() ? table : ""),
                 json);
         return RolloutCommand.withCutOffHolders(shown, rollout);

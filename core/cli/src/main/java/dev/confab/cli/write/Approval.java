@@ -6,6 +6,7 @@ import dev.confab.cli.Diff;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
 import java.util.Collection;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -92,13 +93,13 @@ public final class Approval {
      * @throws RefusedException if the user declines, or there is no terminal
      */
     private void show(ConfabCommand program, Preview preview) {
-        List<Diff> differences = preview.differences();
+        List<DifferenceView> differences = preview.differences();
         Console console = program.console();
         boolean isAsked = isAsked(program, differences);
         if (!program.isJson()) {
             console.out().print(Diff.text(differences));
             console.out().flush();
-        } else if (isAsked || reorders(differences)) {
+        } else if (isAsked || Diff.reorders(differences)) {
             console.err().print(Diff.text(differences)); // out is for JSON alone
         }
         if (isAsked) {
@@ -112,14 +113,10 @@ public final class Approval {
     }
 
     /** Moves alone do not stop a script. */
-    private boolean isAsked(ConfabCommand program, Collection<Diff> differences) {
+    private boolean isAsked(ConfabCommand program, Collection<DifferenceView> differences) {
         return !isGiven
                 && (Diff.keys(differences) > 1
-                        || (reorders(differences) && program.console().isTerminal()));
-    }
-
-    private static boolean reorders(Collection<Diff> differences) {
-        return differences.stream().anyMatch(Diff::reorders);
+                        || (Diff.reorders(differences) && program.console().isTerminal()));
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.confab.cli.Failure;
 import dev.confab.cli.Report;
 import dev.confab.cli.rollout.RolloutNotices;
 import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
@@ -28,7 +29,7 @@ public final class DryRunReport {
     /** As the other, with what the command has found itself. The dry run of a rollout also has its plan. */
     public static Report of(DryRunView dryRun, Optional<Problem> ownRefusal) {
         String lines = Escapes.lines(dryRun.plan().orElse(List.of()).stream());
-        List<Diff> differences = Diff.all(dryRun.differences());
+        List<DifferenceView> differences = dryRun.differences();
         Optional<Problem> refusal = refusal(dryRun).or(() -> ownRefusal);
         Report report = new Report(
                         refusal.isEmpty() ? ExitCode.DONE : ExitCode.REFUSED,

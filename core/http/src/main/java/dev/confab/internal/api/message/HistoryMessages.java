@@ -26,7 +26,15 @@ public interface HistoryMessages {
             @Json.Flag boolean sealed,
             List<ChangeView> changes,
             List<KeyMove> moves,
-            List<ExpiryChange> expiries) {}
+            List<ExpiryChange> expiries) {
+        public boolean isEmpty() {
+            return changes.isEmpty() && moves.isEmpty() && expiries.isEmpty();
+        }
+
+        public DifferenceView with(String newFrom, String newTo, List<ChangeView> newChanges) {
+            return new DifferenceView(namespace, newFrom, newTo, sealed, newChanges, moves, expiries);
+        }
+    }
 
     record CommitPage(@Json.Flag boolean sealed, List<CommitView> commits, List<Hole> holes, Optional<Long> next) {}
 
