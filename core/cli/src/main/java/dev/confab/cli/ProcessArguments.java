@@ -1,8 +1,6 @@
 package dev.confab.cli;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,14 +60,7 @@ final class ProcessArguments {
     }
 
     private static String utf8(int index, String bytes) {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes.getBytes(StandardCharsets.ISO_8859_1)))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            throw undecodable(index);
-        }
+        return TextInput.utf8(bytes.getBytes(StandardCharsets.ISO_8859_1)).orElseThrow(() -> undecodable(index));
     }
 
     private static IllegalArgumentException undecodable(int index) {

@@ -1,5 +1,7 @@
 package dev.confab.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.confab.format.ConfigFormat;
 import dev.confab.format.FormatLimits;
 import dev.confab.model.Limit;
@@ -9,9 +11,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,15 +29,22 @@ public final class TextInput {
     private TextInput() {}
 
     /**
-     * Returns the text of a value, without a byte order mark and without one line break at its end.
+     * Returns the text of a value, without a byte order mark and without one line break at its end. Warns if it is empty.
      *
      * @param requireSize is told the least size in bytes as a large value is read, and throws if the cluster allows no such value
      * @throws IllegalArgumentException if the file is not UTF-8
      */
-    public static String value(Path file, InputStream in, IntConsumer requireSize) {
+    public static String value(Path file, ConfabCommand program, IntConsumer requireSize) {
+        InputStream in = program.console().in();
         int sizeMax = Math.toIntExact(Limit.VALUE_BYTES.byDefault()) + DROPPED_BYTES_MAX;
-        String text = decode(read(file, in, sizeMax, size -> requireSize.accept(size - DROPPED_BYTES_MAX)), file);
-        return withoutLineBreak(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
+        String text = utf8(read(file, in, sizeMax, size -> requireSize.accept(size - DROPPED_BYTES_MAX)))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "a value must be UTF-8 text, " + name(file) + " is not; save it as UTF-8"));
+        String value = withoutLineBreak(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
+        if (value.isEmpty()) { // as after a failed command in a pipe
+            program.warn(name(file) + " is empty, so the value is the empty text");
+        }
+        return value;
     }
 
     /**
@@ -87,15 +96,12 @@ public final class TextInput {
         }
     }
 
-    private static String decode(byte[] bytes, Path file) {
+    /** Empty if the bytes are malformed. */
+    static Optional<String> utf8(byte[] bytes) {
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
+            return Optional.of(UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(
-                    "a value must be UTF-8 text, " + name(file) + " is not; save it as UTF-8", e);
+            return Optional.empty();
         }
     }
 

@@ -63,10 +63,7 @@ public final class ApplyCommand extends WriteCommand {
 
     @Override
     protected void prepare() {
-        if (steps == null && options.isAnyGiven()) {
-            throw new IllegalArgumentException(
-                    "--observe, --requests, --label and --paused are for a rollout, so they need --steps");
-        }
+        options.requireStepsIfGiven(steps);
         plan = PlanFile.read(file);
         if (steps != null && !plan.changing(NamespacePatch::newRules).isEmpty()) {
             throw new RefusedException("the plan changes the schema of "

@@ -97,10 +97,9 @@ final class ListPutCommand extends WriteCommand {
                         .count()
                 != 1) {
             throw new IllegalArgumentException("one of items, --file and --empty must be given");
-        } else if (steps == null && options.isAnyGiven()) {
-            throw new IllegalArgumentException(
-                    "--observe, --requests, --label and --paused are for a rollout, so they need --steps");
-        } else if (steps != null && (expiresAfter != null || effectiveAt != null)) {
+        }
+        options.requireStepsIfGiven(steps);
+        if (steps != null && (expiresAfter != null || effectiveAt != null)) {
             throw new IllegalArgumentException("a rollout starts now and stays; leave out --steps, or --for and --at");
         } else if (effectiveAt != null && wait.isGiven()) {
             throw new IllegalArgumentException(

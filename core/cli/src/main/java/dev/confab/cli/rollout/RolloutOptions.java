@@ -34,8 +34,12 @@ public final class RolloutOptions {
     @Option(names = "--paused", description = "Stay at the first step until it is advanced or resumed.")
     private boolean isPaused;
 
-    public boolean isAnyGiven() {
-        return observation != null || isForRequests || !labels.isEmpty() || isPaused;
+    /** Refuses these options if a command that can also write at once is given no steps. */
+    public void requireStepsIfGiven(@Nullable List<String> steps) {
+        if (steps == null && (observation != null || isForRequests || !labels.isEmpty() || isPaused)) {
+            throw new IllegalArgumentException(
+                    "--observe, --requests, --label and --paused are for a rollout, so they need --steps");
+        }
     }
 
     /** Returns the request with a body that starts a rollout of those changes, by namespace. */

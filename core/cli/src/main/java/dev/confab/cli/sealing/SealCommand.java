@@ -1,7 +1,6 @@
 package dev.confab.cli.sealing;
 
 import dev.confab.cli.ClusterCommand;
-import dev.confab.cli.Console;
 import dev.confab.cli.ProgramCommand;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
@@ -103,20 +102,16 @@ public final class SealCommand extends ProgramCommand {
     }
 
     private String value(String name) {
-        Console console = program().console();
         if (file == null) {
-            return console.askSecret(name);
+            return program().console().askSecret(name);
         }
-        String text = TextInput.value(file, console.in(), size -> {
+        String text = TextInput.value(file, program(), size -> {
             throw new RefusedException("the value of " + name + " has " + size + " bytes or more, which is too large"
                     + " to seal; make it smaller or split it");
         });
         if (text.indexOf('\0') >= 0) {
             throw new IllegalArgumentException("a value must be UTF-8 text, " + TextInput.name(file)
                     + " has zero bytes, as UTF-16 does; save it as UTF-8, or binary data as Base64");
-        }
-        if (text.isEmpty()) { // as after a failed command in a pipe
-            program().warn(TextInput.name(file) + " is empty, so the value is the empty text");
         }
         return text;
     }

@@ -134,11 +134,7 @@ public final class PutCommand extends WriteCommand {
             return value;
         }
         if (value == null && file != null) {
-            String text = TextInput.value(file, program().console().in(), size -> requireSize(cluster, size));
-            if (text.isEmpty()) { // as after a failed command in a pipe
-                program().warn(TextInput.name(file) + " is empty, so the value is the empty text");
-            }
-            return text;
+            return TextInput.value(file, program(), size -> requireSize(cluster, size));
         }
         if (value == null && cluster.sealKey(namespace).isPresent()) {
             return program().console().askSecret(key);
