@@ -68,9 +68,8 @@ public record ApiRequest(
         if (value == null || value.equals(false)) {
             return this;
         }
-        List<String> more = Stream.concat(newer.query.stream(), Stream.of(name + "=" + escaped(value.toString())))
-                .toList();
-        return new ApiRequest(method, path, query, headers, body, new Newer(newer.path, more));
+        Newer more = new Newer(newer.path, plus(newer.query, name, value.toString()));
+        return new ApiRequest(method, path, query, headers, body, more);
     }
 
     /** Returns this as a node of 0.3.0 takes it. */
@@ -93,16 +92,7 @@ public record ApiRequest(
 
     /** Returns this with a parameter, which may be empty; none for null. */
     public ApiRequest withText(String name, @Nullable String value) {
-        return value == null
-                ? this
-                : new ApiRequest(
-                        method,
-                        path,
-                        Stream.concat(query.stream(), Stream.of(name + "=" + escaped(value)))
-                                .toList(),
-                        headers,
-                        body,
-                        newer);
+        return value == null ? this : new ApiRequest(method, path, plus(query, name, value), headers, body, newer);
     }
 
     ApiRequest withHeader(String name, String value) {
@@ -133,6 +123,11 @@ public record ApiRequest(
 
     byte[] bytes() {
         return body.isEmpty() ? new byte[0] : Json.write(body.get()).getBytes(UTF_8);
+    }
+
+    private static List<String> plus(List<String> query, String name, String value) {
+        return Stream.concat(query.stream(), Stream.of(name + "=" + escaped(value)))
+                .toList();
     }
 
     private static String segment(String name) {
