@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class Imports {
     private Imports() {}
 
-    static Record write(Call call, ImportMode mode) {
+    static Record write(Call call) {
+        ImportMode mode = call.query().route().isReplacing() ? ImportMode.REPLACE : ImportMode.MERGE;
         String namespace = call.query().part("namespace");
         Map<String, String> values = call.body(ImportBody.class).values();
         Write write = new Write(call).requireWrite(namespace, values.keySet());

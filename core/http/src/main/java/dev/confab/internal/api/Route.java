@@ -35,6 +35,11 @@ record Route(
         return method.equals("GET") || kind == Kind.QUESTION;
     }
 
+    /** Whether what the body does not name is removed. {@code PATCH} keeps it. */
+    boolean isReplacing() {
+        return method.equals("PUT");
+    }
+
     /** Returns a route whose handler may wait for a change. */
     static Route waiting(String path, String parameters, Function<Call, Poll> handler) {
         return of("GET " + path, parameters + " wait", Kind.MEMORY, handler);

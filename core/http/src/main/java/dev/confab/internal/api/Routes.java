@@ -5,7 +5,6 @@ import static dev.confab.internal.api.Route.Kind.MEMORY;
 import static dev.confab.internal.api.Route.Kind.QUESTION;
 import static dev.confab.internal.api.Route.Kind.WITH_BODY;
 
-import dev.confab.model.ImportMode;
 import java.util.List;
 
 /** All operations. {@code docs/openapi.yaml} describes them, and a test compares the two. */
@@ -67,16 +66,8 @@ final class Routes {
             Route.tagged("/v1/namespaces", "in contents after pageBytes", MEMORY, Reads::namespaces),
             Route.json("PATCH /v1/namespaces", WRITE_OR_DRY_RUN + " setByAll", WITH_BODY, Imports::patch),
             Route.waiting("/v1/namespaces/{namespace}", "format", Reads::namespace),
-            Route.json(
-                    "PUT /v1/namespaces/{namespace}",
-                    WRITE_OR_DRY_RUN,
-                    WITH_BODY,
-                    call -> Imports.write(call, ImportMode.REPLACE)),
-            Route.json(
-                    "PATCH /v1/namespaces/{namespace}",
-                    WRITE_OR_DRY_RUN,
-                    WITH_BODY,
-                    call -> Imports.write(call, ImportMode.MERGE)),
+            Route.json("PUT /v1/namespaces/{namespace}", WRITE_OR_DRY_RUN, WITH_BODY, Imports::write),
+            Route.json("PATCH /v1/namespaces/{namespace}", WRITE_OR_DRY_RUN, WITH_BODY, Imports::write),
             Route.waiting("/v1/layers/{namespace}", "format without", LayerReads::values),
             Route.tagged("/v1/origins/{namespace}", "without", MEMORY, LayerReads::origins),
             Route.waiting("/v1/changes/{namespace}", "after key prefix pageBytes", Changes::new),
@@ -91,16 +82,9 @@ final class Routes {
             Route.json("PUT /v1/labels/{namespace}", WRITE + " label revision move", BLOCKING, LabelOperations::set),
             Route.json("DELETE /v1/labels/{namespace}", WRITE + " label", BLOCKING, LabelOperations::remove),
             Route.tagged("/v1/schemas/{namespace}", "", BLOCKING, SchemaOperations::read),
+            Route.json("PUT /v1/schemas/{namespace}", WRITE_OR_DRY_RUN + " force", WITH_BODY, SchemaOperations::write),
             Route.json(
-                    "PUT /v1/schemas/{namespace}",
-                    WRITE_OR_DRY_RUN + " force",
-                    WITH_BODY,
-                    call -> SchemaOperations.write(call, true)),
-            Route.json(
-                    "PATCH /v1/schemas/{namespace}",
-                    WRITE_OR_DRY_RUN + " force",
-                    WITH_BODY,
-                    call -> SchemaOperations.write(call, false)),
+                    "PATCH /v1/schemas/{namespace}", WRITE_OR_DRY_RUN + " force", WITH_BODY, SchemaOperations::write),
             Route.tagged("/v1/pending", "after pageBytes", MEMORY, PendingOperations::list),
             Route.json("DELETE /v1/pending/{pending}", WRITE, BLOCKING, PendingOperations::cancel),
             Route.json("GET /v1/rollouts", "open digests after pageBytes", MEMORY, RolloutOperations::list),

@@ -33,7 +33,8 @@ final class SchemaOperations {
     }
 
     /** Sets the rules of the body, and removes those that are null in it. If it replaces, it also removes those that it does not name. */
-    static Record write(Call call, boolean isReplacing) {
+    static Record write(Call call) {
+        boolean isReplacing = call.query().route().isReplacing();
         String namespace = call.query().part("namespace");
         RulesBody body = call.body(RulesBody.class);
         Write write = new Write(call).requireRight(Right.SCHEMA, namespace);
