@@ -64,9 +64,7 @@ final class CommitOperations {
                     .forEach(list -> rollback.list(name, list));
         });
         return write.isDryRun()
-                ? write.dryRunAnswer(
-                        rollback.dryRun(),
-                        RollbackOperation.byNamespace(rollback.preview().differences()))
+                ? write.dryRunAnswer(rollback)
                 : write.answer(rollback.commit().join());
     }
 

@@ -2,12 +2,8 @@ package dev.confab.internal.api;
 
 import dev.confab.Rollback;
 import dev.confab.access.Right;
-import dev.confab.history.Comparison;
 import dev.confab.internal.api.message.WriteMessages.RollbackBody;
 import dev.confab.model.Outcome;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 
 /** Rolls a namespace back, or some of its keys. */
 final class RollbackOperation {
@@ -30,8 +26,7 @@ final class RollbackOperation {
             rollback.withRules();
         }
         if (write.isDryRun()) {
-            return write.dryRunAnswer(
-                    rollback.dryRun(), byNamespace(rollback.preview().differences()));
+            return write.dryRunAnswer(rollback);
         }
         Outcome outcome = rollback.commit().join();
         return write.requireWrite(
@@ -44,13 +39,5 @@ final class RollbackOperation {
                                         .namespace(namespace)
                                         .keys())
                 .answer(outcome);
-    }
-
-    /** Each is from {@code namespace@revision}. */
-    static Map<String, Comparison> byNamespace(List<Comparison> differences) {
-        Map<String, Comparison> named = new LinkedHashMap<>();
-        differences.forEach(each ->
-                named.put(each.from().substring(0, each.from().lastIndexOf('@')), each));
-        return named;
     }
 }

@@ -1,6 +1,7 @@
 package dev.confab.internal.api;
 
 import dev.confab.DryRun;
+import dev.confab.Rollback;
 import dev.confab.access.Right;
 import dev.confab.history.Comparison;
 import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
@@ -27,6 +28,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -147,8 +149,18 @@ final class Write {
         return dryRunAnswer(dryRun, dryRun.differences());
     }
 
+    /** Each difference of a rollback is from {@code namespace@revision}. */
+    DryRunView dryRunAnswer(Rollback rollback) {
+        DryRun dryRun = rollback.dryRun();
+        Map<String, Comparison> named = new LinkedHashMap<>();
+        for (Comparison each : rollback.preview().differences()) {
+            named.put(each.from().substring(0, each.from().lastIndexOf('@')), each);
+        }
+        return dryRunAnswer(dryRun, named);
+    }
+
     /** Returns the answer to a dry run, with those differences by namespace. */
-    DryRunView dryRunAnswer(DryRun dryRun, Map<String, Comparison> differences) {
+    private DryRunView dryRunAnswer(DryRun dryRun, Map<String, Comparison> differences) {
         Optional<Problem> refusal = dryRun.failure()
                 .map(Problem::of)
                 .or(() -> dryRun.outcome()
