@@ -10,13 +10,13 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.api.message.NodeMessages.StatusView;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.node.Diagnosis;
-import dev.confab.internal.state.BrokenList;
 import dev.confab.internal.state.BrokenLists;
 import dev.confab.internal.text.NameList;
 import dev.confab.internal.voters.Placement;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.runtime.ClusterReport;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -61,6 +61,8 @@ final class StatusOperation {
         List<Diagnosis.Finding> findings = findings(status, cluster, isDiscovered);
         NodeViews views = new NodeViews(status, cluster, restarts);
         List<String> vanished = confab.vanishedNodes();
+        List<String> notes = notes(call, vanished);
+        notes.addAll(views.notes(isProtected ? unprotected : List.of()));
         return new StatusView(
                 status.head().revision(),
                 status.leader(),
@@ -76,29 +78,23 @@ final class StatusOperation {
                 voters,
                 findings.stream().map(Diagnosis.Finding::line).toList(),
                 findings.stream().map(found -> found.code().toString()).toList(),
-                Stream.of(
-                                vanishedNote(vanished),
-                                brokenLists(call),
-                                views.notes(isProtected ? unprotected : List.of()).stream())
-                        .flatMap(notes -> notes)
-                        .toList(),
+                notes,
                 Optional.of(vanished));
     }
 
-    /** A note, not a problem, since a pod that crashed and was replaced looks the same. */
-    private static Stream<String> vanishedNote(List<String> nodes) {
-        return nodes.isEmpty()
-                ? Stream.empty()
-                : Stream.of(
-                        "these nodes vanished within the last hour without leaving, and may be cut off and serve old values: "
-                                + NameList.of(nodes));
-    }
-
-    /** These are no problems, which would fail a check: a map whose keys are numbers can look the same. */
-    private static Stream<String> brokenLists(Call call) {
-        return BrokenLists.inStore(call.state()).stream()
-                .limit(BROKEN_LISTS_MAX)
-                .map(BrokenList::toString);
+    /**
+     * These are no problems, which would fail a check. A pod that crashed and was replaced looks like a vanished node, and a map whose keys
+     * are numbers can look like a broken list.
+     */
+    private static List<String> notes(Call call, List<String> vanished) {
+        List<String> notes = new ArrayList<>();
+        if (!vanished.isEmpty()) {
+            notes.add(
+                    "these nodes vanished within the last hour without leaving, and may be cut off and serve old values: "
+                            + NameList.of(vanished));
+        }
+        BrokenLists.inStore(call.state()).stream().limit(BROKEN_LISTS_MAX).forEach(list -> notes.add(list.toString()));
+        return notes;
     }
 
     /** A command that has joined for a moment is not among the nodes that are asked. */
