@@ -6,7 +6,6 @@ import dev.confab.internal.frontend.ApiOptions;
 import dev.confab.internal.frontend.FrontEnds;
 import dev.confab.internal.frontend.PageOptions;
 import dev.confab.internal.frontend.StartCheck;
-import dev.confab.internal.http.CodecDependency;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.statuspage.PageServer;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +19,24 @@ public final class HttpFrontEnds implements FrontEnds {
     @Override
     public void listen(@Nullable PageOptions page, @Nullable ApiOptions api) {
         if (page != null) {
-            CodecDependency.require("statusPage(...)");
+            requireCodec("statusPage(...)");
             pageServer = PageServer.bind(page);
         }
         if (api != null) {
-            CodecDependency.require("httpApi(...)");
+            requireCodec("httpApi(...)");
             apiServer = ApiServer.listen(api);
+        }
+    }
+
+    /** Says what is missing before a class that needs Netty's HTTP codec is loaded. */
+    private static void requireCodec(String option) {
+        try {
+            Class.forName("io.netty.handler.codec.http.HttpServerCodec");
+        } catch (ClassNotFoundException | LinkageError e) {
+            throw new IllegalStateException(
+                    option
+                            + " needs io.netty:netty-codec-http, which cannot be loaded; add that jar, in the version of the other Netty jars",
+                    e);
         }
     }
 
