@@ -11,8 +11,12 @@ import dev.confab.internal.statuspage.StatusReport.NamespaceKeys;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Picks a page of namespaces and keys out of a state. Immutable. */
-final class ConfigurationReader {
+/**
+ * Picks a page of namespaces and keys out of a state. Immutable.
+ *
+ * @param hasValues whether values are shown, except for secrets
+ */
+record ConfigurationReader(State state, KeyPages keyPages, boolean hasValues) {
 
     /** How many namespaces are on a page. */
     static final int NAMESPACES_MAX = 50;
@@ -22,17 +26,6 @@ final class ConfigurationReader {
 
     /** How many keys are on a page of one namespace. */
     static final int KEYS_MAX = 200;
-
-    private final State state;
-    private final KeyPages keyPages;
-    private final boolean hasValues;
-
-    /** Values are shown if {@code hasValues}, except for secrets. */
-    ConfigurationReader(State state, KeyPages keyPages, boolean hasValues) {
-        this.state = state;
-        this.keyPages = keyPages;
-        this.hasValues = hasValues;
-    }
 
     /** Lists namespaces whose keys were all removed only if {@code listsEmptyNamespaces}. */
     Configuration read(PageQuery query, boolean listsEmptyNamespaces) {

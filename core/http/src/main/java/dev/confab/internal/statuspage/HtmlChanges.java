@@ -9,15 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /** Writes what changed last and what will, each with the command that undoes or cancels it. Confined to one thread. */
-final class HtmlChanges {
-
-    private final Html html;
-    private final StatusReport report;
-
-    HtmlChanges(Html html, StatusReport report) {
-        this.html = html;
-        this.report = report;
-    }
+record HtmlChanges(Html html, StatusReport report) {
 
     void addLast() {
         html.add("<section id=\"changes\"><h2>Last changes</h2>");

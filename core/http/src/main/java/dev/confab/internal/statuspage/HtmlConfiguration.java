@@ -5,17 +5,7 @@ import dev.confab.internal.statuspage.StatusReport.KeyValue;
 import dev.confab.internal.statuspage.StatusReport.NamespaceKeys;
 
 /** Writes a page of namespaces, each to be opened, or one namespace. Confined to one thread. */
-final class HtmlConfiguration {
-
-    private final Html html;
-    private final Configuration configuration;
-    private final PageQuery query;
-
-    HtmlConfiguration(Html html, Configuration configuration, PageQuery query) {
-        this.html = html;
-        this.configuration = configuration;
-        this.query = query;
-    }
+record HtmlConfiguration(Html html, Configuration configuration, PageQuery query) {
 
     void add() {
         html.add("<section id=\"configuration\"><h2>Configuration</h2>");

@@ -7,19 +7,9 @@ import dev.confab.internal.statuspage.StatusReport.Voter;
 import java.time.Duration;
 
 /** Writes who has which revision, who is silent, and who votes. Confined to one thread. */
-final class HtmlFleet {
-
-    private final Html html;
-    private final StatusReport report;
-    private final Fleet fleet;
-
-    HtmlFleet(Html html, StatusReport report) {
-        this.html = html;
-        this.report = report;
-        this.fleet = report.fleet();
-    }
-
+record HtmlFleet(Html html, StatusReport report) {
     void add() {
+        Fleet fleet = report.fleet();
         html.add("<section id=\"fleet\"><h2>Who has which revision</h2><table class=\"revisions\">");
         fleet.revisions().forEach(this::addShare);
         html.add("</table>");
@@ -48,7 +38,7 @@ final class HtmlFleet {
         html.add("<tr><th scope=\"row\">{}</th>", share.revision() == null ? "older or unknown" : share.revision())
                 .add(
                         "<td class=\"bar\"><svg aria-hidden=\"true\"><rect width=\"{}%\" height=\"100%\"/></svg></td>",
-                        100 * share.count() / fleet.answering())
+                        100 * share.count() / report.fleet().answering())
                 .add(
                         "<td>{}</td><td class=\"quiet\">{}</td></tr>",
                         share.count() == 1 ? "1 node" : share.count() + " nodes",

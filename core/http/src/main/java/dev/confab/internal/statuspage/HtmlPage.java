@@ -3,21 +3,14 @@ package dev.confab.internal.statuspage;
 import dev.confab.internal.statuspage.StatusReport.Problem;
 
 /** Writes a report for browsers: what is wrong and what changed first. Confined to one thread. */
-final class HtmlPage {
+record HtmlPage(Html html, StatusReport report) {
 
     private static final String ICON =
             "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 8 8'%3E"
                     + "%3Ccircle cx='4' cy='4' r='4' fill='{}'/%3E%3C/svg%3E";
 
-    private final Html html = new Html();
-    private final StatusReport report;
-
-    private HtmlPage(StatusReport report) {
-        this.report = report;
-    }
-
     static String write(StatusReport report, PageQuery query) {
-        HtmlPage page = new HtmlPage(report);
+        HtmlPage page = new HtmlPage(new Html(), report);
         page.addHead();
         page.addProblems();
         page.addRestarts();

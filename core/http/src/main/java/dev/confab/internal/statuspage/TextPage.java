@@ -9,19 +9,12 @@ import java.time.Duration;
 import java.util.List;
 
 /** Writes a report for terminals. Confined to one thread. */
-final class TextPage {
+record TextPage(StringBuilder out, StatusReport report) {
 
     private static final int BAR_CHARS = 30;
 
-    private final StringBuilder out = new StringBuilder(4_096);
-    private final StatusReport report;
-
-    private TextPage(StatusReport report) {
-        this.report = report;
-    }
-
     static String write(StatusReport report, PageQuery query) {
-        TextPage page = new TextPage(report);
+        TextPage page = new TextPage(new StringBuilder(4_096), report);
         page.line(report.self().node() + " in cluster " + report.self().cluster() + ": " + Summary.of(report));
         page.addProblems();
         page.addRestarts();
