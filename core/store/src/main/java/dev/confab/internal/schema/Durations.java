@@ -11,7 +11,6 @@ public final class Durations {
 
     private static final int CHARS_MAX = 200;
     private static final int DIGITS_MAX = 18;
-    private static final int FRACTION_MAX = 9;
 
     /** Longer ones before those that they begin with; two letters look like a micro sign. */
     private static final String[] UNITS = {"ns", "us", "\u00b5s", "\u03bcs", "ms", "s", "m", "h", "d"};
@@ -54,7 +53,7 @@ public final class Durations {
         long larger = Long.MAX_VALUE;
         int at = from;
         while (at < text.length()) {
-            int end = numberEnd(text, at, DIGITS_MAX, '.');
+            int end = Numbers.unsignedEnd(text, at, DIGITS_MAX);
             int unit = end < 0 ? -1 : unitAt(text, Ascii.spacesEnd(text, end));
             if (unit < 0 || NANOS[unit] >= larger) {
                 return null;
@@ -75,18 +74,6 @@ public final class Durations {
         return -1;
     }
 
-    /** Where the digits and the fraction end that begin there, or -1. */
-    private static int numberEnd(String text, int from, int digitsMax, char point) {
-        int end = Ascii.digitsEnd(text, from);
-        if (end == from || end - from > digitsMax) {
-            return -1;
-        }
-        boolean hasFraction = end < text.length() && text.charAt(end) == point;
-        int fractionEnd = hasFraction ? Ascii.digitsEnd(text, end + 1) : end;
-        int fraction = fractionEnd - end - 1;
-        return hasFraction && (fraction < 1 || fraction > FRACTION_MAX) ? -1 : fractionEnd;
-    }
-
     /** What ISO 8601 has for days and less, behind its P: {@code 1DT2H3M4.5S}, each part with a sign of its own if need be. */
     private static @Nullable BigDecimal iso(String text, int from) {
         String upper = Ascii.lower(text);
@@ -100,7 +87,7 @@ public final class Durations {
                 at++;
             }
             int digits = Numbers.signEnd(text, at);
-            int end = numberEnd(text, digits, DIGITS_MAX, '.');
+            int end = Numbers.unsignedEnd(text, digits, DIGITS_MAX);
             int unit = end < 0 || end >= text.length() ? -1 : "dhms".indexOf(upper.charAt(end), next);
             boolean isInPlace = unit == 0 ? time < 0 || at < time : unit > 0 && time >= 0 && at > time;
             boolean isFractionOfOthers =

@@ -12,6 +12,7 @@ public final class Numbers {
     static final int DIGITS_MAX = 1_000;
 
     private static final int EXPONENT_DIGITS_MAX = 4;
+    private static final int FRACTION_MAX = 9;
 
     private Numbers() {}
 
@@ -36,6 +37,18 @@ public final class Numbers {
     static int signEnd(String text, int from) {
         boolean isSigned = from < text.length() && (text.charAt(from) == '-' || text.charAt(from) == '+');
         return isSigned ? from + 1 : from;
+    }
+
+    /** Where the digits and the fraction end that begin there, as before a unit; -1 if they are missing or too many. */
+    static int unsignedEnd(String text, int from, int digitsMax) {
+        int end = Ascii.digitsEnd(text, from);
+        if (end == from || end - from > digitsMax) {
+            return -1;
+        }
+        boolean hasFraction = end < text.length() && text.charAt(end) == '.';
+        int fractionEnd = hasFraction ? Ascii.digitsEnd(text, end + 1) : end;
+        int fraction = fractionEnd - end - 1;
+        return hasFraction && (fraction < 1 || fraction > FRACTION_MAX) ? -1 : fractionEnd;
     }
 
     /** Where the digits before and after the point end; -1 where there are none. */

@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 public final class Sizes {
 
     private static final int DIGITS_MAX = 19;
-    private static final int FRACTION_MAX = 9;
     private static final String[] UNITS = {"", "b", "kb", "mb", "gb", "tb", "kib", "mib", "gib", "tib"};
     private static final long[] BYTES = {
         1, 1, 1_000, 1_000_000, 1_000_000_000, 1_000_000_000_000L, 1L << 10, 1L << 20, 1L << 30, 1L << 40
@@ -23,22 +22,9 @@ public final class Sizes {
 
     /** Returns the number times its unit, also with a fraction or beyond a {@code long}; null if the text is anything else. */
     public static @Nullable BigDecimal product(String text) {
-        int end = numberEnd(text);
+        int end = Numbers.unsignedEnd(text, 0, DIGITS_MAX);
         int unit = end < 0 ? -1 : unitOf(Ascii.lower(text.substring(Ascii.spacesEnd(text, end))));
         return unit < 0 ? null : new BigDecimal(text.substring(0, end)).multiply(BigDecimal.valueOf(BYTES[unit]));
-    }
-
-    private static int numberEnd(String text) {
-        int end = Ascii.digitsEnd(text, 0);
-        if (end == 0 || end > DIGITS_MAX) {
-            return -1;
-        }
-        if (end == text.length() || text.charAt(end) != '.') {
-            return end;
-        }
-        int fractionEnd = Ascii.digitsEnd(text, end + 1);
-        int digits = fractionEnd - end - 1;
-        return digits >= 1 && digits <= FRACTION_MAX ? fractionEnd : -1;
     }
 
     private static int unitOf(String word) {
