@@ -1,7 +1,7 @@
 package dev.confab.internal.directory;
 
+import dev.confab.internal.schema.JsonText;
 import dev.confab.internal.text.Escapes;
-import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,22 +15,22 @@ public record SchemaLine(String target, String text) {
     private static final Pattern BARE_TARGET = Pattern.compile("(?:rule:|json:)?[^\\h\"':=#{,;][^\\h\":=,;]*+");
 
     private static final Pattern SEPARATOR = Pattern.compile("\\h*+:(?:\\h++|$)|\\h++(?=.)");
-    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u(\\p{XDigit}{4})|([nrtbf\"\\\\/]))");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u\\p{XDigit}{4}|[nrtbf\"\\\\/])");
     private static final String FORM = "expected a key, a colon, a space and its rule, like timeout: type=duration;"
             + " a key with a space or one of :=,; needs double quotes";
 
     /** @throws IllegalArgumentException if the line has another form */
     static SchemaLine parse(String line) {
-        StringBuilder target = new StringBuilder();
-        int end = line.startsWith("\"") ? unquote(line, target) : bare(line, target);
+        boolean isBare = !line.startsWith("\"");
+        int end = isBare ? bareEnd(line) : quotedEnd(line);
+        String target = isBare ? line.substring(0, end) : unquoted(line, end);
         Matcher separator = SEPARATOR.matcher(line).region(end, line.length());
         if (target.isEmpty() || !separator.lookingAt()) {
             throw new IllegalArgumentException(FORM);
         }
         String rest = line.substring(separator.end());
-        StringBuilder quoted = new StringBuilder();
-        boolean isQuoted = rest.startsWith("\"") && unquote(rest, quoted) == rest.length();
-        return new SchemaLine(target.toString(), isQuoted ? quoted.toString() : withPlainSpaces(rest));
+        boolean isQuoted = rest.startsWith("\"") && quotedEnd(rest) == rest.length();
+        return new SchemaLine(target, isQuoted ? unquoted(rest, rest.length()) : withPlainSpaces(rest));
     }
 
     /** The line, which {@link #parse} reads as this again. */
@@ -50,29 +50,27 @@ public record SchemaLine(String target, String text) {
         return Escapes.line(text).equals(text) && text.chars().noneMatch(c -> c != ' ' && isSpace(c));
     }
 
-    private static int bare(String line, StringBuilder target) {
+    private static int bareEnd(String line) {
         Matcher bare = BARE_TARGET.matcher(line);
-        if (bare.lookingAt()) {
-            target.append(bare.group());
-        }
-        if (!isPlain(target.toString())) {
+        String target = bare.lookingAt() ? bare.group() : "";
+        if (!isPlain(target)) {
             throw new IllegalArgumentException("the key " + target + " has an invisible character; remove it");
         }
         return target.length();
     }
 
-    /** Reads the JSON string with which the text begins, and returns the index after it. */
-    private static int unquote(String text, StringBuilder value) {
+    private static String unquoted(String text, int end) {
+        return JsonText.unescaped(text.substring(1, end - 1));
+    }
+
+    /** Returns the index after the JSON string with which the text begins. */
+    private static int quotedEnd(String text) {
         Matcher escape = ESCAPE.matcher(text);
         int at = 1;
         while (at < text.length() && text.charAt(at) != '"') {
             if (text.charAt(at) != '\\') {
-                value.append(text.charAt(at++));
+                at++;
             } else if (escape.region(at, text.length()).lookingAt()) {
-                value.append(
-                        escape.group(1) == null
-                                ? "\n\r\t\b\f\"\\/".charAt("nrtbf\"\\/".indexOf(escape.group(2)))
-                                : (char) HexFormat.fromHexDigits(escape.group(1)));
                 at = escape.end();
             } else {
                 throw new IllegalArgumentException("expected an escape of JSON after a backslash in quotes; double it");
