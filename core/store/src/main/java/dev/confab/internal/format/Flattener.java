@@ -8,17 +8,21 @@ final class Flattener {
 
     private final SourceText source;
     private final Document flat;
-    private int depth = 1;
-    private int keys;
+
+    /** Counted again here: a chain of aliases is deeper than any place in the file. */
+    private final Budget budget;
+
     private long chars;
 
     private Flattener(SourceText source) {
         this.source = source;
         this.flat = new Document(source);
+        this.budget = new Budget(source);
     }
 
     static Document flatten(SourceText source, Mapping document) {
         Flattener flattener = new Flattener(source);
+        flattener.budget.enter(document.at());
         document.entries().forEach((name, tree) -> flattener.add(name, tree));
         return flattener.flat;
     }
@@ -26,30 +30,24 @@ final class Flattener {
     private void add(String path, Tree tree) {
         if (tree instanceof Scalar scalar) {
             put(path, scalar);
-            return;
-        }
-        // Counted again here: a chain of aliases is deeper than any place in the file.
-        source.check("nestingMax", source.limits().nestingMax(), ++depth, at(tree));
-        if (tree instanceof Mapping mapping) {
+        } else if (tree instanceof Mapping mapping) {
             addMapping(path, mapping);
         } else if (tree instanceof Sequence sequence) {
             addSequence(path, sequence);
         }
-        depth--;
-    }
-
-    private static Position at(Tree tree) {
-        return tree instanceof Sequence sequence ? sequence.at() : ((Mapping) tree).at();
     }
 
     private void addMapping(String path, Mapping mapping) {
+        budget.enter(mapping.at());
         if (mapping.entries().isEmpty()) {
             put(path, new Scalar("", mapping.at()));
         }
         mapping.entries().forEach((name, tree) -> add(join(path, name), tree));
+        budget.leave();
     }
 
     private void addSequence(String path, Sequence sequence) {
+        budget.enter(sequence.at());
         if (sequence.elements().isEmpty()) {
             put(path, new Scalar("", sequence.at()));
         }
@@ -57,6 +55,7 @@ final class Flattener {
         for (Tree element : sequence.elements()) {
             add(join(path, "[" + index++ + "]"), element);
         }
+        budget.leave();
     }
 
     private static String join(String path, String name) {
@@ -67,7 +66,7 @@ final class Flattener {
     }
 
     private void put(String key, Scalar value) {
-        source.check("keysMax", source.limits().keysMax(), ++keys, value.at());
+        budget.key(value.at());
         chars += key.length() + value.text().length();
         source.check("flatCharsMax", source.limits().flatCharsMax(), chars, value.at());
         flat.put(key, value);
