@@ -222,7 +222,7 @@ public final class FilePublisher {
     private void decide(SortedMap<String, String> files, long nowNanos) throws SourceException {
         id = null;
         requireAny(files);
-        PublicationPlan plan = PublicationPlan.of(options, files, new SealedFiles(seals, target.keyring()));
+        PublicationPlan plan = new PublicationPlan(options, files, new SealedFiles(seals, target.keyring()));
         id = plan.id();
         // One state for the verdict and the condition, or a commit between them would be missed.
         State state = target.state();

@@ -29,19 +29,14 @@ final class PublicationPlan {
     private final SortedMap<String, FileEntry> entries = new TreeMap<>();
     private final SortedMap<String, String> texts = new TreeMap<>();
 
-    private PublicationPlan(SourceOptions options, SortedMap<String, String> files, SealedFiles sealed) {
+    /** @param files checksums by name */
+    PublicationPlan(SourceOptions options, SortedMap<String, String> files, SealedFiles sealed) throws SourceException {
         this.sealed = sealed;
         this.options = options;
         this.files = files;
-    }
-
-    /** @param files checksums by name */
-    static PublicationPlan of(SourceOptions options, SortedMap<String, String> files, SealedFiles sealed)
-            throws SourceException {
-        PublicationPlan plan = new PublicationPlan(options, files, sealed);
         Map<String, String> owners = new HashMap<>();
         for (Map.Entry<String, String> file : files.entrySet()) {
-            FileEntry entry = plan.entry(file.getKey(), file.getValue());
+            FileEntry entry = entry(file.getKey(), file.getValue());
             String other = owners.put(entry.namespace(), file.getKey());
             if (other != null) {
                 throw new SourceException(
@@ -49,10 +44,9 @@ final class PublicationPlan {
                         "each namespace must come from one file, " + entry.namespace() + " comes from " + other
                                 + " and from " + file.getKey() + "; remove one of them");
             }
-            plan.entries.put(file.getKey(), entry);
-            plan.texts.put(file.getKey(), entry.text());
+            entries.put(file.getKey(), entry);
+            texts.put(file.getKey(), entry.text());
         }
-        return plan;
     }
 
     /** The id of the content. */

@@ -47,7 +47,7 @@ final class JsonSchema implements JsonDocument {
             if (counted == null || kept == null) {
                 return new Unreadable(List.of(JsonFault.ofWhole("well-formed JSON", text)));
             }
-            JsonSchemaForm form = JsonSchemaForm.of(kept);
+            JsonSchemaForm form = new JsonSchemaForm(kept);
             faults.addAll(form.faults());
             faults.addAll(faultsOf(META_SCHEMAS.validate(form.metaSchema(), counted), counted));
             if (faults.isEmpty()) {

@@ -38,15 +38,10 @@ final class JsonSchemaForm {
     private URI metaSchema = URI.create(SpecificationVersion.DRAFT2020_12.getId());
     private boolean hasInner;
 
-    private JsonSchemaForm(JsonValue schema) {
+    JsonSchemaForm(JsonValue schema) {
         this.schema = schema;
-    }
-
-    static JsonSchemaForm of(JsonValue schema) {
-        JsonSchemaForm form = new JsonSchemaForm(schema);
-        form.look(schema);
-        form.lookAtPointers();
-        return form;
+        look(schema);
+        lookAtPointers();
     }
 
     List<JsonFault> faults() {
