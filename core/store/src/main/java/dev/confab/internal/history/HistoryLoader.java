@@ -7,7 +7,8 @@ import dev.confab.internal.text.Log;
 import java.io.IOException;
 
 /** Takes over what the last run left in the files of a history. Confined to who writes there; blocks on the disk. */
-record HistoryLoader(PeerId node, LockedHistoryState lockedHistoryState, LabelSnapshotCopier labelled) {
+record HistoryLoader(PeerId node, LockedHistoryState lockedHistoryState, LabelSnapshotCopier labelled)
+        implements HistorySegments.Reader {
 
     /** What is known when the files lead nowhere. */
     static final long NO_GENERATION = -1;
@@ -19,7 +20,7 @@ record HistoryLoader(PeerId node, LockedHistoryState lockedHistoryState, LabelSn
         State latest = lockedHistoryState.lookBack(HistoryState::latest);
         try {
             labelled.load(files);
-            if (files.load(latest.head(), reader())) {
+            if (files.load(latest.head(), this)) {
                 return lockedHistoryState.lookBack(HistoryState::generation);
             }
             if (latest.revision() > 0) {
@@ -41,18 +42,13 @@ record HistoryLoader(PeerId node, LockedHistoryState lockedHistoryState, LabelSn
         return NO_GENERATION;
     }
 
-    private HistorySegments.Reader reader() {
-        return new HistorySegments.Reader() {
+    @Override
+    public void begin(long base, long baseMillis, boolean wantsEarlier) {
+        lockedHistoryState.change(historyState -> historyState.beginAt(base, baseMillis, wantsEarlier));
+    }
 
-            @Override
-            public void begin(long base, long baseMillis, boolean wantsEarlier) {
-                lockedHistoryState.change(historyState -> historyState.beginAt(base, baseMillis, wantsEarlier));
-            }
-
-            @Override
-            public void record(CommitRecord commitRecord, RecordLocation body) {
-                lockedHistoryState.change(historyState -> historyState.index().add(commitRecord.commit(), body));
-            }
-        };
+    @Override
+    public void record(CommitRecord commitRecord, RecordLocation body) {
+        lockedHistoryState.change(historyState -> historyState.index().add(commitRecord.commit(), body));
     }
 }

@@ -33,10 +33,10 @@ final class HistoryReads {
     /** What errors call all namespaces together. */
     static final String STORE = "the store";
 
-    private final HistoryStateAccess history;
+    private final HistoryStore history;
     private final RejectedRequests rejectedRequests;
 
-    HistoryReads(HistoryStateAccess history, RejectedRequests rejectedRequests) {
+    HistoryReads(HistoryStore history, RejectedRequests rejectedRequests) {
         this.history = history;
         this.rejectedRequests = rejectedRequests;
     }

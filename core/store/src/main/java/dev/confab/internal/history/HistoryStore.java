@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * What is known, together with the files in which it lies: they are read before the first look, and written when asked. Where there
  * are none it all stays in memory. Thread-safe; blocks on the disk, never with the lock of {@link LockedHistoryState} held.
  */
-final class HistoryStore implements HistoryStateAccess, CommitLog {
+final class HistoryStore implements CommitLog {
 
     /** Above this, commits are written without waiting for the copy. */
     static final long UNFLUSHED_BYTES_MAX = 1 << 20;
@@ -77,11 +78,22 @@ final class HistoryStore implements HistoryStateAccess, CommitLog {
         return hasLoaded;
     }
 
-    /** @throws IllegalStateException where the history is off */
-    @Override
-    public <T> T look(Function<HistoryState, T> what) {
+    /**
+     * As {@link LockedHistoryState#look}, after the files were read.
+     *
+     * @throws IllegalStateException if the history is off
+     */
+    <T> T look(Function<HistoryState, T> what) {
         load();
         return lockedHistoryState.look(what);
+    }
+
+    /** As {@link #look}, for what only throws. */
+    void check(Consumer<HistoryState> what) {
+        look(historyState -> {
+            what.accept(historyState);
+            return historyState;
+        });
     }
 
     /** Copies the revisions that were labelled since. */

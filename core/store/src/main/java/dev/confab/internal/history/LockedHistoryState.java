@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * looks at what is known takes them in before. Thread-safe; blocks as long as another looks, which reads and writes no file,
  * except after a change was cut short: then the state is reopened and that change repeated, so each must be idempotent.
  */
-final class LockedHistoryState implements HistoryStateAccess {
+final class LockedHistoryState {
 
     private final HistoryState historyState;
     private final Object lock = new Object();
@@ -59,8 +59,8 @@ final class LockedHistoryState implements HistoryStateAccess {
         }
     }
 
-    @Override
-    public <T> T look(Function<HistoryState, T> what) {
+    /** Hands over what is known, with all that was applied by now, for as long as the call takes: it must not block. */
+    <T> T look(Function<HistoryState, T> what) {
         synchronized (lock) {
             takeIn();
             return what.apply(historyState);

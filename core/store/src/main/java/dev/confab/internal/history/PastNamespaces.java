@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Rebuilds namespaces as they were, with their order and expiries, for one read. Blocks on the disk. */
-record PastNamespaces(HistoryStateAccess history, RecordReader reading) {
+record PastNamespaces(HistoryStore history, RecordReader reading) {
 
     NamespaceContent at(String namespace, long revision) throws IOException {
         Namespace values = valuesAt(namespace, revision);

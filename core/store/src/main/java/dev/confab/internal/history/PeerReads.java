@@ -22,9 +22,9 @@ final class PeerReads {
     /** How many bytes of records are read for one question, where one alone does not have more. */
     static final int ANSWER_BYTES_MAX = 1 << 20;
 
-    private final HistoryStateAccess history;
+    private final HistoryStore history;
 
-    PeerReads(HistoryStateAccess history) {
+    PeerReads(HistoryStore history) {
         this.history = history;
     }
 
