@@ -115,7 +115,7 @@ final class HistorySegments {
 
     /** Tells of each labelled revision that is on disk; one that is damaged is deleted. */
     void loadLabelled(BiConsumer<LabelSnapshot, Path> each) throws IOException {
-        for (Path path : paths(LabelSnapshot.SUFFIX)) {
+        for (Path path : paths(directory, LabelSnapshot.SUFFIX)) {
             try {
                 each.accept(LabelSnapshot.read(path), path);
             } catch (MalformedException e) {
@@ -176,13 +176,8 @@ final class HistorySegments {
             length += bodies.get(count).length();
         }
         long before = file.length();
-        int[] offsets = file.append(bodies.subList(0, count));
+        List<RecordLocation.Filed> filed = file.append(bodies.subList(0, count));
         writtenBytes += file.length() - before;
-        List<RecordLocation.Filed> filed = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            filed.add(new RecordLocation.Filed(
-                    file.path(), offsets[i], bodies.get(i).length()));
-        }
         return filed;
     }
 
@@ -297,11 +292,7 @@ final class HistorySegments {
     }
 
     private List<Path> paths() throws IOException {
-        return paths(SegmentFile.SUFFIX);
-    }
-
-    private List<Path> paths(String suffix) throws IOException {
-        return paths(directory, suffix);
+        return paths(directory, SegmentFile.SUFFIX);
     }
 
     /** The files of that kind, the oldest first. */

@@ -51,9 +51,7 @@ final class SegmentFile {
     static SegmentFile create(Path directory, long base, long baseMillis, List<RecordLocation.Kept> bodies)
             throws IOException {
         SegmentFile segment = new SegmentFile(path(directory, base), base, baseMillis);
-        for (RecordLocation.Kept body : bodies) {
-            segment.length = Math.addExact(segment.length, RECORD_HEADER_BYTES + body.length());
-        }
+        segment.length = segment.lengthWith(bodies);
         segment.records = bodies.size();
         DurableFile.replace(segment.path, out -> {
             out.write(header(base, baseMillis).array());
@@ -64,14 +62,24 @@ final class SegmentFile {
 
     /** Where those lie of which it was made. */
     List<RecordLocation.Filed> places(List<RecordLocation.Kept> bodies) {
-        List<RecordLocation.Filed> places = new ArrayList<>();
-        int offset = HEADER_BYTES;
+        return places(HEADER_BYTES, bodies);
+    }
+
+    private List<RecordLocation.Filed> places(int start, List<RecordLocation.Kept> bodies) {
+        List<RecordLocation.Filed> places = new ArrayList<>(bodies.size());
+        int offset = start;
         for (RecordLocation.Kept body : bodies) {
             offset += RECORD_HEADER_BYTES;
             places.add(new RecordLocation.Filed(path, offset, body.length()));
             offset += body.length();
         }
         return places;
+    }
+
+    private int lengthWith(List<RecordLocation.Kept> bodies) {
+        return bodies.stream()
+                .mapToInt(body -> RECORD_HEADER_BYTES + body.length())
+                .reduce(length, Math::addExact);
     }
 
     private static Path path(Path directory, long base) {
@@ -145,21 +153,17 @@ final class SegmentFile {
     }
 
     /** Adds records behind the last one; cuts off what a write that failed has left there. Where this one fails nothing is added. */
-    int[] append(List<RecordLocation.Kept> bodies) throws IOException {
-        int[] offsets = new int[bodies.size()];
-        int end = length;
-        for (int i = 0; i < offsets.length; i++) {
-            offsets[i] = end + RECORD_HEADER_BYTES;
-            end = Math.addExact(end, RECORD_HEADER_BYTES + bodies.get(i).length());
-        }
+    List<RecordLocation.Filed> append(List<RecordLocation.Kept> bodies) throws IOException {
+        int end = lengthWith(bodies);
+        List<RecordLocation.Filed> places = places(length, bodies);
         try (FileChannel out = FileChannel.open(path, StandardOpenOption.WRITE)) {
             out.truncate(length).position(length);
             write(bodies, new BufferedOutputStream(Channels.newOutputStream(out), WRITE_BYTES));
             out.force(false);
         }
         length = end;
-        records += offsets.length;
-        return offsets;
+        records += places.size();
+        return places;
     }
 
     static void write(List<RecordLocation.Kept> bodies, OutputStream out) throws IOException {
