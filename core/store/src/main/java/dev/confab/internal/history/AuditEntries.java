@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -82,43 +83,31 @@ final class AuditEntries {
         if (!SystemNamespaces.isReserved(namespace)) {
             return new AuditChange("value", namespace, key, before, after);
         }
+        String subject = SystemNamespaces.subject(namespace);
+        Texts texts = new Texts(before, after);
         if (SystemNamespaces.isPending(namespace)) {
-            return pending(namespace, key, before.isPresent(), after.isPresent());
+            // without what is kept to come: there are values in it, of any keys
+            return SystemNamespaces.isExpiry(namespace)
+                    ? texts.shown("expiry", subject, key, text -> PENDING)
+                    : texts.shown("scheduled", "", key, text -> PENDING);
         }
         if (namespace.equals(SystemNamespaces.ROLLOUTS) || namespace.equals(SystemNamespaces.ENDED_ROLLOUTS)) {
-            return new AuditChange(
-                    "rollout", "", key, before.map(text -> rollout(key, text)), after.map(text -> rollout(key, text)));
+            return texts.shown("rollout", "", key, text -> rollout(key, text));
         }
         if (namespace.equals(SystemNamespaces.ROLLOUT_LABELS)) {
-            return new AuditChange(
-                    "rollout-label", "", key, before.map(AuditEntries::labels), after.map(AuditEntries::labels));
+            return texts.shown("rollout-label", "", key, AuditEntries::labels);
         }
         if (SystemNamespaces.isCandidates(namespace)) {
-            return new AuditChange(
-                    "candidate",
-                    SystemNamespaces.subject(namespace),
-                    key,
-                    before.map(AuditEntries::candidate),
-                    after.map(AuditEntries::candidate));
+            return texts.shown("candidate", subject, key, AuditEntries::candidate);
         }
         if (SystemNamespaces.isRolloutNotes(namespace)) { // a digest would let a masked password be guessed
-            return new AuditChange(
-                    "rollout-note",
-                    SystemNamespaces.subject(namespace),
-                    key,
-                    before.map(text -> "noted"),
-                    after.map(text -> "noted"));
+            return texts.shown("rollout-note", subject, key, text -> "noted");
         }
         if (SystemNamespaces.isAccess(namespace)) {
-            return new AuditChange("grant", SystemNamespaces.subject(namespace), key, before, after);
+            return new AuditChange("grant", subject, key, before, after);
         }
         if (SystemNamespaces.isSealRecord(namespace)) {
-            return new AuditChange(
-                    "seal",
-                    SystemNamespaces.subject(namespace),
-                    "",
-                    before.map(AuditEntries::keyId),
-                    after.map(AuditEntries::keyId));
+            return texts.shown("seal", subject, "", AuditEntries::keyId);
         }
         if (namespace.equals(SystemNamespaces.ACCESS_MODE)) {
             return new AuditChange("access-mode", Grant.EVERYTHING, "", before, after);
@@ -127,7 +116,15 @@ final class AuditEntries {
         int slash = path.indexOf('/');
         return slash < 0
                 ? new AuditChange(singular(path), key, "", before, after)
-                : new AuditChange(singular(path.substring(0, slash)), path.substring(slash + 1), key, before, after);
+                : new AuditChange(singular(path.substring(0, slash)), subject, key, before, after);
+    }
+
+    /** The stored texts of one key, before and after a change. */
+    private record Texts(Optional<String> before, Optional<String> after) {
+
+        AuditChange shown(String what, String namespace, String key, UnaryOperator<String> display) {
+            return new AuditChange(what, namespace, key, before.map(display), after.map(display));
+        }
     }
 
     private static String rollout(String id, String text) {
@@ -157,17 +154,6 @@ final class AuditEntries {
 
     private static String candidate(String text) {
         return Objects.requireNonNullElse(RolloutText.candidate(text), REMOVAL);
-    }
-
-    /** Without what is kept to come: there are values in it, of any keys. */
-    private static AuditChange pending(String namespace, String key, boolean wasPending, boolean isPending) {
-        String subject = SystemNamespaces.subject(namespace);
-        return new AuditChange(
-                subject.equals(namespace) ? "scheduled" : "expiry",
-                subject.equals(namespace) ? "" : subject,
-                key,
-                wasPending ? Optional.of(PENDING) : Optional.empty(),
-                isPending ? Optional.of(PENDING) : Optional.empty());
     }
 
     /** What is kept of namespaces lies under {@code labels}, {@code rollbacks} and the like. */

@@ -25,26 +25,15 @@ public record ComparisonText(Comparison comparison, Predicate<String> isSecret) 
         }
         StringBuilder text = new StringBuilder("--- " + comparison.from() + "\n+++ " + comparison.to() + "\n");
         for (String key : comparison.keys()) {
-            String before = before(key);
-            String after = after(key);
-            if (before != null) {
-                text.append('-')
-                        .append(key)
-                        .append('=')
-                        .append(Escapes.cell(mask.apply(before)))
-                        .append('\n');
-            }
-            if (after != null) {
-                text.append('+')
-                        .append(key)
-                        .append('=')
-                        .append(Escapes.cell(mask.apply(after)))
-                        .append('\n');
-            }
+            text.append(line('-', key, before(key), mask)).append(line('+', key, after(key), mask));
         }
         Stream.concat(effects.moves().stream(), effects.expiries().stream())
                 .forEach(line -> text.append('~').append(line).append('\n'));
         return text.toString();
+    }
+
+    private static String line(char sign, String key, @Nullable String value, UnaryOperator<String> mask) {
+        return value == null ? "" : sign + key + "=" + Escapes.cell(mask.apply(value)) + "\n";
     }
 
     public String jsonLines() {
