@@ -1,6 +1,7 @@
 package dev.confab.internal.history;
 
 import dev.confab.history.HistoryRange;
+import dev.confab.internal.state.Change;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,18 +36,18 @@ final class NamespaceIndex {
         return namespaces.size() == 1 ? namespaces.get(0).alone : namespaces.toArray(NamespaceIndex[]::new);
     }
 
-    void add(long revision, List<String> changedKeys) {
+    void add(long revision, List<Change> changed) {
         commits.add(revision);
-        for (int i = 0; i < changedKeys.size(); i++) {
-            changes.add(hash(changedKeys.get(i)) | (i == 0 ? FIRST : 0));
+        for (int i = 0; i < changed.size(); i++) {
+            changes.add(hash(changed.get(i).key()) | (i == 0 ? FIRST : 0));
         }
     }
 
     /** Takes in a commit from before the first one. */
-    void addFirst(long revision, List<String> changedKeys) {
+    void addFirst(long revision, List<Change> changed) {
         commits.addFirst(revision);
-        for (int i = changedKeys.size() - 1; i >= 0; i--) {
-            changes.addFirst(hash(changedKeys.get(i)) | (i == 0 ? FIRST : 0));
+        for (int i = changed.size() - 1; i >= 0; i--) {
+            changes.addFirst(hash(changed.get(i).key()) | (i == 0 ? FIRST : 0));
         }
     }
 

@@ -1,11 +1,9 @@
 package dev.confab.internal.history;
 
-import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +16,9 @@ final class NamespaceIndexes {
     /** Takes in a commit from behind the last one, and returns the namespaces that it changed. */
     List<NamespaceIndex> add(Commit commit) {
         List<NamespaceIndex> changed = new ArrayList<>(1);
-        byNamespace(commit).forEach((name, keys) -> {
-            NamespaceIndex namespace = byName.computeIfAbsent(name, NamespaceIndex::new);
-            namespace.add(commit.revision(), keys);
+        commit.changesByNamespace().forEach((name, changes) -> {
+            NamespaceIndex namespace = ofOrNew(name);
+            namespace.add(commit.revision(), changes);
             changed.add(namespace);
         });
         return changed;
@@ -33,30 +31,17 @@ final class NamespaceIndexes {
      */
     List<NamespaceIndex> addFirst(Commit commit, int commitsMax) {
         List<NamespaceIndex> changed = new ArrayList<>(1);
-        byNamespace(commit).forEach((name, keys) -> {
-            NamespaceIndex namespace = byName.computeIfAbsent(name, NamespaceIndex::new);
+        commit.changesByNamespace().forEach((name, changes) -> {
+            NamespaceIndex namespace = ofOrNew(name);
             boolean isReadable = namespace.floor() < commit.revision();
             if (isReadable && namespace.commits() < commitsMax) {
-                namespace.addFirst(commit.revision(), keys);
+                namespace.addFirst(commit.revision(), changes);
             } else {
                 namespace.raise(commit.revision());
             }
             changed.add(namespace);
         });
         return changed;
-    }
-
-    private static Map<String, List<String>> byNamespace(Commit commit) {
-        if (commit.changes().size() == 1) {
-            Change only = commit.changes().get(0);
-            return Map.of(only.namespace(), List.of(only.key()));
-        }
-        Map<String, List<String>> grouped = new LinkedHashMap<>(2);
-        for (Change change : commit.changes()) {
-            grouped.computeIfAbsent(change.namespace(), name -> new ArrayList<>(1))
-                    .add(change.key());
-        }
-        return grouped;
     }
 
     /** The commit of that revision, the first of all, goes. */

@@ -4,7 +4,10 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.internal.state.codec.Canonical;
 import dev.confab.model.ChainMismatchException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +54,19 @@ public record Commit(
             }
         }
         return false;
+    }
+
+    /** Its changes by namespace, in the order of the first change of each. Do not modify the result. */
+    public Map<String, List<Change>> changesByNamespace() {
+        if (changes.size() == 1) { // nearly all commits
+            return Map.of(changes.get(0).namespace(), changes);
+        }
+        Map<String, List<Change>> grouped = new LinkedHashMap<>();
+        for (Change change : changes) {
+            grouped.computeIfAbsent(change.namespace(), name -> new ArrayList<>())
+                    .add(change);
+        }
+        return grouped;
     }
 
     /** For whom it was done. */

@@ -8,8 +8,6 @@ import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.internal.state.seal.Seals;
 import dev.confab.model.ChainMismatchException;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -158,7 +156,7 @@ public final class State {
         long newBytes = bytes;
         long spare = spareTombstones < 0 ? Tombstones.spare(this) : spareTombstones;
         boolean keepsSeals = commit.settings().isEmpty();
-        Map<String, List<Change>> changes = byNamespace(commit.changes());
+        Map<String, List<Change>> changes = commit.changesByNamespace();
         for (Map.Entry<String, List<Change>> changed : changes.entrySet()) {
             Namespace before = namespace(changed.getKey());
             Namespace after = before.apply(changed.getValue(), commit.revision());
@@ -270,18 +268,6 @@ public final class State {
         PersistentMap.Edit<Namespace> shown = namespaces.edit();
         admitted.namespaces().forEach(name -> shown.put(name, namespace(name).with(admitted.valuesIn(name))));
         return new State(stable, shown.build(), candidates);
-    }
-
-    private static Map<String, List<Change>> byNamespace(List<Change> changes) {
-        if (changes.size() == 1) { // nearly all commits
-            return Map.of(changes.get(0).namespace(), changes);
-        }
-        Map<String, List<Change>> grouped = new LinkedHashMap<>();
-        for (Change change : changes) {
-            grouped.computeIfAbsent(change.namespace(), name -> new ArrayList<>())
-                    .add(change);
-        }
-        return grouped;
     }
 
     PersistentMap<Namespace> namespaces() {
