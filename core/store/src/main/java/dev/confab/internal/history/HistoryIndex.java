@@ -150,7 +150,7 @@ final class HistoryIndex {
             return;
         }
         List<NamespaceIndex> changed = namespaces.addFirst(commit, alone.commitsMax());
-        rollbacks.addFirst(commit);
+        rollbacks.add(commit);
         firstEpoch = commit.head().epoch();
         IndexEntry slot = new IndexEntry(timeMillis, NamespaceIndex.toArray(changed), body);
         changed.stream().filter(namespace -> namespace.floor() >= base).forEach(namespace -> slot.release());

@@ -1,6 +1,7 @@
 package dev.confab.internal.history;
 
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A queue with an index: added to at both ends, taken from at the front. Not thread-safe. */
@@ -33,10 +34,7 @@ final class IndexedDeque<T> {
 
     @SuppressWarnings("unchecked") // nothing else is put in
     T get(int index) {
-        if (index < 0 || index >= size) {
-            throw new IndexOutOfBoundsException("index " + index + " of " + size);
-        }
-        return (T) elements[head + index];
+        return (T) elements[head + Objects.checkIndex(index, size)];
     }
 
     T removeFirst() {
@@ -46,13 +44,9 @@ final class IndexedDeque<T> {
         return first;
     }
 
-    /** Half of it at most is empty at the front, so each element is moved once on average. */
+    /** Leaves room for half as many again, so each element is moved twice on average. */
     private void makeRoom() {
-        int capacity = head > elements.length / 2 ? elements.length : elements.length + elements.length / 2;
-        @Nullable Object[] wider = head > elements.length / 2 ? elements : Arrays.copyOf(elements, capacity);
-        System.arraycopy(elements, head, wider, 0, size);
-        Arrays.fill(wider, size, Math.min(wider.length, head + size), null);
-        elements = wider;
+        elements = Arrays.copyOfRange(elements, head, head + size + size / 2 + INITIAL);
         head = 0;
     }
 

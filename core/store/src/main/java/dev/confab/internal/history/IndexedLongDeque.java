@@ -1,6 +1,7 @@
 package dev.confab.internal.history;
 
 import java.util.Arrays;
+import java.util.Objects;
 
 /** As {@link IndexedDeque}, of numbers. Not thread-safe. */
 final class IndexedLongDeque {
@@ -31,10 +32,7 @@ final class IndexedLongDeque {
     }
 
     long get(int index) {
-        if (index < 0 || index >= size) {
-            throw new IndexOutOfBoundsException("index " + index + " of " + size);
-        }
-        return numbers[head + index];
+        return numbers[head + Objects.checkIndex(index, size)];
     }
 
     long removeFirst() {

@@ -6,6 +6,7 @@ import dev.confab.internal.state.SystemNamespaces;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,20 +33,12 @@ final class Rollbacks {
         }
     }
 
-    /** Takes in a commit from behind the last one. */
+    /** Takes in a commit from behind the last one, or from before the first. */
     void add(Commit commit) {
         made(commit).forEach((namespace, made) -> {
             List<Made> all = new ArrayList<>(of(namespace));
             all.add(made);
-            byNamespace.put(namespace, List.copyOf(all));
-        });
-    }
-
-    /** Takes in a commit from before the first one. */
-    void addFirst(Commit commit) {
-        made(commit).forEach((namespace, made) -> {
-            List<Made> all = new ArrayList<>(of(namespace));
-            all.add(0, made);
+            all.sort(Comparator.comparingLong(Made::revision));
             byNamespace.put(namespace, List.copyOf(all));
         });
     }
