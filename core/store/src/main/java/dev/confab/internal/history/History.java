@@ -345,7 +345,7 @@ public final class History implements ReplicaObserver, AutoCloseable {
 
     /** The oldest revision at which that namespace can be read on this node. */
     public long oldestReadable(String namespace) {
-        return historyStore.look(historyState -> historyState.oldestReadable(namespace));
+        return historyStore.look(historyState -> historyState.index().oldestReadable(namespace));
     }
 
     /**

@@ -87,7 +87,7 @@ final class HistoryReads {
                     .flatMap(stretch -> stretch.index().rollbacks(namespace).stream())
                     .sorted(Comparator.comparingLong(Rollbacks.Made::revision))
                     .toList();
-            return new OfNamespace(historyState.oldestReadable(namespace), revisions, rollbacks);
+            return new OfNamespace(historyState.index().oldestReadable(namespace), revisions, rollbacks);
         }
     }
 
@@ -187,7 +187,7 @@ final class HistoryReads {
                     Path spool = copy.file() == null
                             ? BackupFile.TEMPORARY
                             : copy.file().resolveSibling(".");
-                    parts.spool(LabelSnapshotCopier.read(copy).encode(), spool);
+                    parts.spool(copy.read().encode(), spool);
                 }
                 return parts.toBackup(found.present(), found.from(), found.millis(), records);
             } catch (IOException | RuntimeException | Error e) {

@@ -1,13 +1,11 @@
 package dev.confab.internal.history;
 
 import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.replica.DiskFailure;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Makes the labelled copies that {@link LabelSnapshots} wants, and brings them to disk and back. Thread-safe; blocks on the disk, without the history's
@@ -73,18 +71,5 @@ final class LabelSnapshotCopier {
         }
         files.delete(lockedHistoryState.lookBack(
                 historyState -> historyState.labelSnapshots().copies().takeUnneeded()));
-    }
-
-    static LabelSnapshot read(StoredLabelSnapshots.Copy labelled) throws IOException {
-        Path file = labelled.file();
-        LabelSnapshot kept = labelled.kept();
-        if (kept != null || file == null) {
-            return Objects.requireNonNull(kept);
-        }
-        try {
-            return LabelSnapshot.read(file);
-        } catch (MalformedException e) {
-            throw new IOException(file + " is damaged; check that disk, ask another node", e);
-        }
     }
 }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -199,12 +200,6 @@ final class LabelSnapshots {
 
     /** Those that are not on disk yet. */
     List<LabelSnapshot> unfiled() {
-        List<LabelSnapshot> unfiled = new ArrayList<>();
-        copies.all().forEach(copy -> {
-            if (copy.kept() != null) {
-                unfiled.add(copy.kept());
-            }
-        });
-        return unfiled;
+        return copies.all().stream().map(Copy::kept).filter(Objects::nonNull).toList();
     }
 }

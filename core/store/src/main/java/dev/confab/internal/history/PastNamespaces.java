@@ -18,11 +18,10 @@ record PastNamespaces(HistoryStore history, RecordReader reading) {
         Namespace values = valuesAt(namespace, revision);
         NamespaceContent present = present(namespace);
         Namespace order = partAt(present.order(), SystemNamespaces.order(namespace), revision);
-        LabelSnapshot.Place place = new LabelSnapshot.Place(namespace, revision);
         // A label keeps the order too, so one without it is from before the first.
         boolean wasSorted = order == null
                 && present.order() != null
-                && history.look(state -> state.labelSnapshots().copies().of(place) != null);
+                && history.look(state -> state.labelled(namespace, revision) != null);
         return new NamespaceContent(
                 values,
                 wasSorted ? Namespace.of(Map.of()) : order,
@@ -86,17 +85,15 @@ record PastNamespaces(HistoryStore history, RecordReader reading) {
         StoredLabelSnapshots.Copy labelled = found.labelled();
         return labelled == null
                 ? found.present().with(reading.replaced(namespace, found.changed()))
-                : LabelSnapshotCopier.read(labelled).namespace();
+                : labelled.read().namespace();
     }
 
     /** @param labelled null where the index leads there; then the first commits that changed each key since */
     private record AtRevision(Namespace present, List<Long> changed, StoredLabelSnapshots.@Nullable Copy labelled) {
 
         static AtRevision of(HistoryState historyState, String namespace, long revision, RecordReader reading) {
-            long oldest = historyState.oldestReadable(namespace);
-            StoredLabelSnapshots.Copy labelled = revision < oldest
-                    ? historyState.labelSnapshots().copies().of(new LabelSnapshot.Place(namespace, revision))
-                    : null;
+            long oldest = historyState.index().oldestReadable(namespace);
+            StoredLabelSnapshots.Copy labelled = revision < oldest ? historyState.labelled(namespace, revision) : null;
             historyState.requireReadable(namespace, revision, labelled == null ? oldest : revision);
             List<Long> changed =
                     labelled == null ? historyState.index().firstChangesAfter(namespace, revision) : List.of();

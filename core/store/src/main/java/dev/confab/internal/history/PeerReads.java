@@ -51,7 +51,7 @@ final class PeerReads {
                         : Optional.empty());
         return copy.isEmpty()
                 ? Optional.empty()
-                : Optional.of(LabelPage.of(LabelSnapshotCopier.read(copy.get()), question.skipped()));
+                : Optional.of(LabelPage.of(copy.get().read(), question.skipped()));
     }
 
     /** @param revisions oldest first */

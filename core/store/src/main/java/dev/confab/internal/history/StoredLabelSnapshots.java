@@ -1,8 +1,10 @@
 package dev.confab.internal.history;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.history.LabelSnapshot.Place;
 import dev.confab.internal.text.Log;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -46,6 +49,15 @@ final class StoredLabelSnapshots {
 
         boolean isThere() {
             return kept != null || file != null;
+        }
+
+        /** Only for one that is there. Blocks on the disk. */
+        LabelSnapshot read() throws IOException {
+            try {
+                return kept != null ? kept : LabelSnapshot.read(Objects.requireNonNull(file));
+            } catch (MalformedException e) {
+                throw new IOException(file + " is damaged; check that disk, ask another node", e);
+            }
         }
     }
 

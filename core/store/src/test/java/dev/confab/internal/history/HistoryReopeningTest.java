@@ -105,7 +105,7 @@ final class HistoryReopeningTest {
         List<Object> content =
                 new ArrayList<>(List.of(state.index().base(), state.index().weight()));
         for (String namespace : List.of(BUSY, "quiet")) {
-            content.add(state.oldestReadable(namespace));
+            content.add(state.index().oldestReadable(namespace));
             content.add(state.newestFirst(namespace, "key", HistoryRange.last(100)));
         }
         return content;
