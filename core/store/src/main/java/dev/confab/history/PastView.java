@@ -18,18 +18,13 @@ public final class PastView {
     static {
         PastViewAccess.VIEW.register(new PastViewAccess() {
             @Override
-            public PastView create(String name, long revision, NamespaceContent content) {
-                return new PastView(name, revision, content, HistoryDecryptor.NONE);
+            public PastView create(String name, long revision, NamespaceContent content, HistoryDecryptor decryptor) {
+                return new PastView(name, revision, content, decryptor);
             }
 
             @Override
             public NamespaceContent content(PastView view) {
                 return view.content;
-            }
-
-            @Override
-            public PastView openedBy(PastView stored, HistoryDecryptor decryptor) {
-                return new PastView(stored.name, stored.revision, stored.content, decryptor);
             }
         });
     }

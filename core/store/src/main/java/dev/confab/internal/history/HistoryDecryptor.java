@@ -54,7 +54,8 @@ public final class HistoryDecryptor {
 
     /** Returns that view, decrypting each value when it is read. */
     public PastView open(PastView stored) {
-        return PastViewAccess.VIEW.get().openedBy(stored, this);
+        PastViewAccess views = PastViewAccess.VIEW.get();
+        return views.create(stored.name(), stored.revision(), views.content(stored), this);
     }
 
     /** Returns that store, decrypting each value when it is read. */

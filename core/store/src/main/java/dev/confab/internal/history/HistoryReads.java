@@ -47,8 +47,9 @@ final class HistoryReads {
         return read(what, reading -> {
             Map<String, PastView> views = new LinkedHashMap<>();
             for (Map.Entry<String, Long> asked : revisions.entrySet()) {
-                NamespaceContent then = new PastNamespaces(history, reading).at(asked.getKey(), asked.getValue());
-                views.put(asked.getKey(), PastViewAccess.VIEW.get().create(asked.getKey(), asked.getValue(), then));
+                String name = asked.getKey();
+                NamespaceContent then = new PastNamespaces(history, reading).at(name, asked.getValue());
+                views.put(name, PastViewAccess.VIEW.get().create(name, asked.getValue(), then, HistoryDecryptor.NONE));
             }
             return views;
         });

@@ -8,11 +8,8 @@ public interface PastViewAccess {
 
     ApiAccess<PastViewAccess> VIEW = ApiAccess.to(PastView.class);
 
-    /** Returns a view of the stored text. */
-    PastView create(String name, long revision, NamespaceContent content);
+    /** Returns a view of the stored text, read through that decryptor. */
+    PastView create(String name, long revision, NamespaceContent content, HistoryDecryptor decryptor);
 
     NamespaceContent content(PastView view);
-
-    /** Returns the same view, read through that decryptor. */
-    PastView openedBy(PastView stored, HistoryDecryptor decryptor);
 }
