@@ -2,6 +2,7 @@ package dev.confab.internal.settings;
 
 import dev.confab.settings.ByteSize;
 import dev.confab.settings.Decoder;
+import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
@@ -42,16 +43,6 @@ final class ScalarTypes {
 
     private static final Map<Class<?>, Decoder<?>> DECODERS = new HashMap<>();
 
-    private static final Map<Class<?>, Class<?>> WRAPPERS = Map.of(
-            boolean.class, Boolean.class,
-            byte.class, Byte.class,
-            short.class, Short.class,
-            int.class, Integer.class,
-            long.class, Long.class,
-            float.class, Float.class,
-            double.class, Double.class,
-            char.class, Character.class);
-
     static {
         put(String.class, text -> text);
         put(Boolean.class, text -> bool(text.strip()));
@@ -83,7 +74,9 @@ final class ScalarTypes {
     /** Returns the class that stands for a primitive one in generic types; any other as it is. */
     @SuppressWarnings("unchecked") // both stand for the same values
     static <T> Class<T> wrapped(Class<T> type) {
-        return (Class<T>) WRAPPERS.getOrDefault(type, type);
+        return type.isPrimitive()
+                ? (Class<T>) MethodType.methodType(type).wrap().returnType()
+                : type;
     }
 
     /** Returns the decoder of that class, or null where there is none. */

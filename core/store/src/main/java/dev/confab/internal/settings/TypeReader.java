@@ -179,7 +179,7 @@ final class TypeReader {
                             name,
                             method.getGenericReturnType(),
                             method,
-                            instance -> given(instance, method),
+                            instance -> unchecked(() -> InterfaceProxy.valueOf(instance, method)),
                             isGiven || InterfaceProxy.hasBody(method),
                             InterfaceProxy.hasBody(method) ? maker.byDefault(method.getName()) : null)
                     .map(each -> each.withProperty(properties.getOrDefault(each.name(), each.name())))
@@ -195,16 +195,6 @@ final class TypeReader {
             return true;
         } catch (NoSuchMethodException e) {
             return false;
-        }
-    }
-
-    private static @Nullable Object given(Object instance, Method method) {
-        try {
-            return InterfaceProxy.valueOf(instance, method);
-        } catch (RuntimeException | Error e) {
-            throw e;
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
         }
     }
 
@@ -284,30 +274,30 @@ final class TypeReader {
 
     /** A handle as a function; what it throws is the application's own. */
     static Function<Object, @Nullable Object> function(MethodHandle handle) {
-        return argument -> {
-            try {
-                return handle.invoke(argument);
-            } catch (RuntimeException | Error e) {
-                throw e;
-            } catch (Throwable e) {
-                throw new IllegalStateException(e);
-            }
-        };
+        return argument -> unchecked(() -> handle.invoke(argument));
     }
 
     private static BoundType.Maker spread(MethodHandle constructor) {
         MethodHandle spread = constructor
                 .asSpreader(Object[].class, constructor.type().parameterCount())
                 .asType(java.lang.invoke.MethodType.methodType(Object.class, Object[].class));
-        return arguments -> {
-            try {
-                return spread.invoke(arguments);
-            } catch (RuntimeException | Error e) {
-                throw e;
-            } catch (Throwable e) {
-                throw new IllegalStateException(e);
-            }
-        };
+        return arguments -> unchecked(() -> spread.invoke(arguments));
+    }
+
+    private interface Invocation {
+        @Nullable
+        Object invoke() throws Throwable;
+    }
+
+    /** Runs code of the application, and wraps only its checked exceptions. */
+    private static @Nullable Object unchecked(Invocation invocation) {
+        try {
+            return invocation.invoke();
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private <R> @Nullable R problem(String sentence) {
