@@ -152,9 +152,4 @@ final class BoundType implements ComponentReader {
                 .anyMatch(each -> path.continuesWith(part, each.parts())
                         && !(each.reader().unwrapped() instanceof Scalar));
     }
-
-    @Override
-    public boolean isSet(String key, ComponentTexts texts) {
-        return texts.has(key) || texts.hasBelow(key);
-    }
 }

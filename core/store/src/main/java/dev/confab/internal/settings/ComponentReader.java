@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.state.ListKeys;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -27,7 +28,9 @@ interface ComponentReader {
     Object read(String key, @Nullable Object fallback, ComponentTexts texts);
 
     /** Whether a key decides on it. */
-    boolean isSet(String key, ComponentTexts texts);
+    default boolean isSet(String key, ComponentTexts texts) {
+        return texts.has(key) || texts.hasBelow(key);
+    }
 
     /**
      * Whether it reads a value from a key that has the parts of the path from that one on below its own.
@@ -110,8 +113,6 @@ interface ComponentReader {
             boolean isDistinct,
             @Nullable TypeDecoder<?> inline) implements ComponentReader {
 
-        private static final int DIGITS_MAX = 9;
-
         @Override
         public @Nullable Object read(String key, @Nullable Object fallback, ComponentTexts texts) {
             texts.takeAsList(key);
@@ -128,7 +129,7 @@ interface ComponentReader {
                 String key, Map<String, String> children, @Nullable Object fallback, ComponentTexts texts) {
             SortedMap<Integer, String> indexes = new TreeMap<>();
             children.forEach((name, child) -> {
-                if (isIndex(name)) {
+                if (ListKeys.isIndex(name)) {
                     indexes.put(Integer.parseInt(name), child);
                 } else {
                     texts.fault(child, "expected a list's index from 0 after " + key);
@@ -159,22 +160,11 @@ interface ComponentReader {
         public boolean fits(KeyPath path, int from, boolean withDots) {
             return from == path.size()
                     ? inline != null
-                    : isIndex(path.part(from)) && element.fits(path, from + 1, withDots);
-        }
-
-        /** Decimal, without leading zeros. */
-        private static boolean isIndex(String name) {
-            boolean isNumber = name.length() <= DIGITS_MAX && name.chars().allMatch(c -> c >= '0' && c <= '9');
-            return isNumber && (name.length() == 1 || (!name.isEmpty() && name.charAt(0) != '0'));
+                    : ListKeys.isIndex(path.part(from)) && element.fits(path, from + 1, withDots);
         }
 
         private Collection<?> empty() {
             return isDistinct ? Set.of() : List.of();
-        }
-
-        @Override
-        public boolean isSet(String key, ComponentTexts texts) {
-            return texts.has(key) || texts.hasBelow(key);
         }
     }
 
@@ -218,11 +208,6 @@ interface ComponentReader {
         /** One document of a file says that the map is empty, and another fills it. */
         private static boolean isFilled(String key, Map<String, String> children, ComponentTexts texts) {
             return !children.isEmpty() && !texts.hidesBelow(key) && "".equals(texts.stripped(key));
-        }
-
-        @Override
-        public boolean isSet(String key, ComponentTexts texts) {
-            return texts.has(key) || texts.hasBelow(key);
         }
     }
 

@@ -38,8 +38,7 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
 
     /** Whether it cannot have keys of its own for each of several values. */
     private boolean isOneText() {
-        return part instanceof ComponentReader.Scalar
-                || part instanceof ComponentReader.Maybe maybe && maybe.element() instanceof ComponentReader.Scalar;
+        return part.unwrapped() instanceof ComponentReader.Scalar;
     }
 
     private Resolution<T> makeOfText(EffectiveTexts texts) {

@@ -13,7 +13,20 @@ final class ListText {
 
     /** Returns the elements, stripped, still with their escapes; none for a blank text. */
     static List<String> elements(String text) {
-        return text.isBlank() ? List.of() : split(text, ',', ELEMENTS_MAX);
+        if (text.isBlank()) {
+            return List.of();
+        }
+        List<String> elements = new ArrayList<>();
+        for (int from = 0; from <= text.length(); ) {
+            if (elements.size() == ELEMENTS_MAX) {
+                throw new IllegalArgumentException("expected at most " + ELEMENTS_MAX + " elements");
+            }
+            int comma = indexOf(text, ',', from);
+            int end = comma < 0 ? text.length() : comma;
+            elements.add(text.substring(from, end).strip());
+            from = end + 1;
+        }
+        return elements;
     }
 
     /** Returns key and value of an element {@code key=value}; nothing of another. */
@@ -42,24 +55,6 @@ final class ListText {
 
     private static boolean isEscaped(char c, String separators) {
         return c == '\\' || separators.indexOf(c) >= 0;
-    }
-
-    private static List<String> split(String text, char separator, int max) {
-        List<String> parts = new ArrayList<>();
-        int from = 0;
-        for (int at = indexOf(text, separator, 0); at >= 0; at = indexOf(text, separator, from)) {
-            add(parts, text.substring(from, at), max);
-            from = at + 1;
-        }
-        add(parts, text.substring(from), max);
-        return parts;
-    }
-
-    private static void add(List<String> parts, String part, int max) {
-        if (parts.size() == max) {
-            throw new IllegalArgumentException("expected at most " + max + " elements");
-        }
-        parts.add(part.strip());
     }
 
     private static int indexOf(String text, char wanted, int from) {

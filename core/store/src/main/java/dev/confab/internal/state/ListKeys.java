@@ -154,7 +154,11 @@ public final class ListKeys {
         return end;
     }
 
-    /** Decimal, without leading zeros. */
+    /** Whether that name is the index of a list: decimal, without leading zeros. */
+    public static boolean isIndex(String name) {
+        return isIndex(name, 0, name.length());
+    }
+
     private static boolean isIndex(String key, int from, int end) {
         int digits = end - from;
         return digits > 0
