@@ -39,19 +39,14 @@ final class DifferenceEvents {
         List<KeyChange> changes = new DifferenceEvents(selection, from, to).changes();
         return changes.isEmpty()
                 ? Optional.empty()
-                : Optional.of(event(WatchEvent.Kind.DIFFERENCE, false, to, changes));
+                : Optional.of(WatchEventAccess.EVENT.get().computed(WatchEvent.Kind.DIFFERENCE, false, to, changes));
     }
 
     /** Returns all matching values of the view. */
     static WatchEvent whole(WatchEvent.Kind kind, Selection selection, NamespaceView view) {
         NavigableMap<String, KeyChange> values = new TreeMap<>();
-        selection.forEach(view.values(), (key, value) -> values.put(key, change(key, null, value)));
-        return event(kind, true, view, new ArrayList<>(values.values()));
-    }
-
-    private static WatchEvent event(
-            WatchEvent.Kind kind, boolean isComplete, NamespaceView view, List<KeyChange> changes) {
-        return WatchEventAccess.EVENT.get().computed(kind, isComplete, view, changes);
+        selection.forEach(view.values(), (key, value) -> values.put(key, CommitChanges.change(key, null, value)));
+        return WatchEventAccess.EVENT.get().computed(kind, true, view, new ArrayList<>(values.values()));
     }
 
     private List<KeyChange> changes() {
@@ -72,20 +67,12 @@ final class DifferenceEvents {
                         && (before.version() == after.version() || before.version() == Condition.ABSENT)
                         && before.value().equals(after.value());
         if (!isSame) {
-            changes.put(key, change(key, before, after));
+            changes.put(key, CommitChanges.change(key, before, after));
         }
     }
 
     private @Nullable VersionedValue before(String key) {
         Optional<VersionedValue> undone = replaced.get(key);
         return undone == null ? from.values().lookup(key) : undone.orElse(null);
-    }
-
-    private static KeyChange change(String key, @Nullable VersionedValue before, @Nullable VersionedValue after) {
-        return new KeyChange(
-                key,
-                Optional.ofNullable(before).map(VersionedValue::value),
-                Optional.ofNullable(after).map(VersionedValue::value),
-                after == null ? Condition.ABSENT : after.version());
     }
 }
