@@ -7,9 +7,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +34,9 @@ public final class ScheduleIndex {
     }
 
     public static ScheduleIndex of(State state) {
-        return new ScheduleIndex(
-                lines(state).stream().mapToLong(Line::due).sorted().toArray());
+        LongStream.Builder dues = LongStream.builder();
+        forEach(state, (name, key, value) -> dues.add(dueOf(value)));
+        return new ScheduleIndex(dues.build().sorted().toArray());
     }
 
     /** How many are due by that time; costs time in proportion to those. */
@@ -57,20 +60,26 @@ public final class ScheduleIndex {
 
     /** Returns the first of them, without holding the others in memory. */
     public static List<Pending> pending(State state, int max) {
+        return first(state, max, Long.MAX_VALUE).stream()
+                .map(Line::read)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** At most that many of those that are due by then. */
+    private static TreeSet<Line> first(State state, int max, long byMillis) {
         TreeSet<Line> first = new TreeSet<>(FIRST_DUE);
         forEach(state, (name, key, value) -> {
-            if (first.add(new Line(name, key, value, dueOf(value))) && first.size() > max) {
+            long due = dueOf(value);
+            // Each tick looks through all that is pending, so what is later than the last one is not even added.
+            long latest = first.isEmpty() || first.size() < max
+                    ? byMillis
+                    : first.last().due();
+            if (due <= latest && first.add(new Line(name, key, value, due)) && first.size() > max) {
                 first.pollLast();
             }
         });
-        List<Pending> pending = new ArrayList<>();
-        for (Line line : first) {
-            Pending read = line.read();
-            if (read != null) {
-                pending.add(read);
-            }
-        }
-        return List.copyOf(pending);
+        return first;
     }
 
     /** Returns the scheduled change of that id; empty if there is none that can be read. */
@@ -93,7 +102,7 @@ public final class ScheduleIndex {
      * values that were written together and are due together. Empty where nothing is due.
      */
     static List<Line> firstDue(State state, Instant time) {
-        Line first = new Earliest(time.toEpochMilli()).among(state);
+        Line first = first(state, 1, time.toEpochMilli()).pollFirst();
         if (first == null || first.isScheduled()) {
             return first == null ? List.of() : List.of(first);
         }
@@ -104,17 +113,7 @@ public final class ScheduleIndex {
                 together.add(new Line(name, key, value, first.due()));
             }
         });
-        return sorted(together);
-    }
-
-    private static List<Line> sorted(List<Line> lines) {
-        return lines.stream().sorted(FIRST_DUE).toList();
-    }
-
-    private static List<Line> lines(State state) {
-        List<Line> lines = new ArrayList<>();
-        forEach(state, (name, key, value) -> lines.add(new Line(name, key, value, dueOf(value))));
-        return lines;
+        return together.stream().sorted(FIRST_DUE).toList();
     }
 
     /** In no particular order. */
@@ -142,30 +141,6 @@ public final class ScheduleIndex {
 
     private interface Visitor {
         void visit(String namespace, String key, VersionedValue value);
-    }
-
-    /** Looks for the first, without a list of all: each tick looks through all that is pending. */
-    private static final class Earliest {
-
-        private final long millis;
-        private @Nullable Line first;
-
-        private Earliest(long millis) {
-            this.millis = millis;
-        }
-
-        private @Nullable Line among(State state) {
-            forEach(state, this::look);
-            return first;
-        }
-
-        private void look(String namespace, String key, VersionedValue value) {
-            long due = dueOf(value);
-            if (due <= millis && (first == null || due <= first.due())) {
-                Line line = new Line(namespace, key, value, due);
-                first = first == null || FIRST_DUE.compare(line, first) < 0 ? line : first;
-            }
-        }
     }
 
     /** One of what is pending, as it lies in the state. Immutable. */
