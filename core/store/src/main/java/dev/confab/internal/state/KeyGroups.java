@@ -32,17 +32,15 @@ public final class KeyGroups {
     public static KeyGroups of(Collection<? extends Collection<String>> sources) {
         Set<String> lists = new HashSet<>();
         for (Collection<String> source : sources) {
-            source.forEach(key -> addList(key, lists));
+            for (String key : source) {
+                // The outermost is enough, for what is in a list belongs to it.
+                String list = ListKeys.listStartedBy(key);
+                if (list != null) {
+                    lists.add(uniform(list));
+                }
+            }
         }
         return new KeyGroups(lists);
-    }
-
-    /** The outermost is enough, for what is in a list belongs to it. */
-    private static void addList(String key, Set<String> lists) {
-        int at = key.indexOf("[0]");
-        if (at > 0) {
-            lists.add(uniform(key.substring(0, at)));
-        }
     }
 
     /** The name of the group of that key: equal for keys that mean one thing. */

@@ -27,17 +27,7 @@ final class RelatedKeys {
     }
 
     static RelatedKeys of(EntryTable table, UnaryOperator<String> rootOf) {
-        Map<String, Set<String>> found = new HashMap<>();
-        table.forEachKey(key -> {
-            String root = rootOf.apply(key);
-            if (!root.equals(key)) {
-                found.computeIfAbsent(root, absent -> new TreeSet<>()).add(key);
-            }
-        });
-        PersistentMap.Edit<List<String>> byRoot =
-                PersistentMap.<List<String>>empty().edit();
-        found.forEach((root, keys) -> byRoot.put(root, List.copyOf(keys)));
-        return new RelatedKeys(rootOf, byRoot.build());
+        return new RelatedKeys(rootOf, PersistentMap.empty()).afterEach(table::forEachKey);
     }
 
     /** The root that all keys of a group have: the {@linkplain KeyGroups#uniform uniform} form up to its first number. */
@@ -66,13 +56,17 @@ final class RelatedKeys {
 
     /** What is so when those keys have come or gone. */
     RelatedKeys after(Set<String> cameOrWent) {
+        return afterEach(cameOrWent::forEach);
+    }
+
+    private RelatedKeys afterEach(Consumer<Consumer<String>> cameOrWent) {
         Map<String, Set<String>> changed = new HashMap<>();
-        for (String key : cameOrWent) {
+        cameOrWent.accept(key -> {
             String root = rootOf.apply(key);
             if (!root.equals(key)) {
                 changed.computeIfAbsent(root, absent -> new TreeSet<>()).add(key);
             }
-        }
+        });
         if (changed.isEmpty()) {
             return this;
         }
