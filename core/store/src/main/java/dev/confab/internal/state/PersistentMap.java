@@ -153,15 +153,9 @@ public final class PersistentMap<V> {
         }
 
         private void grow(int chains) {
-            Node<V>[][] old = chunks;
+            PersistentMap<V> old = new PersistentMap<>(chunks, size);
             chunks = newChunks(chains);
-            for (Node<V>[] chunk : old) {
-                for (Node<V> first : chunk) {
-                    for (Node<V> node = first; node != null; node = node.next) {
-                        add(node.key, node.value);
-                    }
-                }
-            }
+            old.forEach(this::add);
         }
     }
 
@@ -176,17 +170,6 @@ public final class PersistentMap<V> {
         return new Node[Math.max(1, chains / CHUNK_SIZE)][Math.min(chains, CHUNK_SIZE)];
     }
 
-    private static final class Node<V> {
-        private final int hash;
-        private final String key;
-        private final V value;
-        private final @Nullable Node<V> next;
-
-        private Node(int hash, String key, V value, @Nullable Node<V> next) {
-            this.hash = hash;
-            this.key = key;
-            this.value = value;
-            this.next = next;
-        }
-    }
+    private record Node<V>(
+            int hash, String key, V value, @Nullable Node<V> next) {}
 }
