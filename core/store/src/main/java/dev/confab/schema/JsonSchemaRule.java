@@ -34,10 +34,6 @@ public record JsonSchemaRule(String target, String text) implements Rule {
         }
     }
 
-    static JsonSchemaRule parse(String target, String text) {
-        return new JsonSchemaRule(target, text);
-    }
-
     /** What rules about keys call it. */
     public String name() {
         return target.substring(JSON.length());

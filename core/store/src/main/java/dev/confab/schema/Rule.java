@@ -40,7 +40,7 @@ public sealed interface Rule permits KeyRule, CrossRule, JsonSchemaRule {
         if (target.startsWith(CROSS)) {
             return CrossRule.parse(target, text);
         }
-        return target.startsWith(JSON) ? JsonSchemaRule.parse(target, text) : KeyRule.parse(target, text);
+        return target.startsWith(JSON) ? new JsonSchemaRule(target, text) : KeyRule.parse(target, text);
     }
 
     /** Begins a rule for a key, or for all keys that fit a pattern. */
@@ -72,7 +72,7 @@ public sealed interface Rule permits KeyRule, CrossRule, JsonSchemaRule {
      * @param text the schema exactly as it is to be kept
      */
     static Rule jsonSchema(String name, String text) {
-        return JsonSchemaRule.parse(JsonSchemaRule.targetOf(name), text);
+        return new JsonSchemaRule(JsonSchemaRule.targetOf(name), text);
     }
 
     /**
