@@ -244,7 +244,7 @@ final class Binding<T> extends SettingUpdater<T> {
         String reason = isBeingMade()
                 ? "the code that makes it, or what follows from it, has not returned for " + PATIENCE
                 : "no thread was free to make it for " + PATIENCE.multipliedBy(2) + "; those that hang have them all";
-        return hub.refused().of(this, value, new BindingError(recipe.name(), reason));
+        return hub.refused().of(name(), value, new BindingError(recipe.name(), reason));
     }
 
     /** A future that completes when what changed before shows; cancel it where nobody waits any more. */

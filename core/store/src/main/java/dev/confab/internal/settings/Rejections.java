@@ -88,7 +88,7 @@ final class Rejections {
     /** That setting did without these, which may be older than what counts by now. */
     void rejected(SettingUpdater<?> updater, List<ResolvedValue.Refused> refused) {
         List<Rejection> why = refused.stream()
-                .map(one -> of(updater, one.value(), one.fault()))
+                .map(one -> of(updater.name(), one.value(), one.fault()))
                 .toList();
         say(updater, why);
     }
@@ -96,7 +96,7 @@ final class Rejections {
     /** @param refused where the value comes from that it could not be made of */
     void rejected(SettingUpdater<?> updater, Origin refused, String reason) {
         VersionedValue value = new VersionedValue("", refused.version(), refused.revision());
-        say(updater, List.of(of(updater, value, new BindingError(refused.key(), reason))));
+        say(updater, List.of(of(updater.name(), value, new BindingError(refused.key(), reason))));
     }
 
     private void say(SettingUpdater<?> updater, List<Rejection> why) {
@@ -126,10 +126,6 @@ final class Rejections {
     }
 
     /** @param value the one at fault; null where the key has none */
-    Rejection of(SettingUpdater<?> updater, @Nullable VersionedValue value, BindingError fault) {
-        return of(updater.name(), value, fault);
-    }
-
     Rejection of(String setting, @Nullable VersionedValue value, BindingError fault) {
         long version = value == null ? 0 : value.version();
         long revision = value == null ? 0 : value.revision();
