@@ -222,20 +222,14 @@ final class HistoryReads {
 
     /** A file may be dropped just when it is to be read: the index does not lead there the second time. */
     private <T> T read(String what, Read<T> read) {
-        try (RecordReader reading = new RecordReader()) {
-            return read.from(reading);
-        } catch (NoSuchFileException e) {
-            return readAgain(what, read);
-        } catch (IOException e) {
-            throw unreadable(what, e);
-        }
-    }
-
-    private <T> T readAgain(String what, Read<T> read) {
-        try (RecordReader reading = new RecordReader()) {
-            return read.from(reading);
-        } catch (IOException e) {
-            throw unreadable(what, e);
+        for (int attempt = 1; ; attempt++) {
+            try (RecordReader reading = new RecordReader()) {
+                return read.from(reading);
+            } catch (IOException e) {
+                if (attempt == 2 || !(e instanceof NoSuchFileException)) {
+                    throw unreadable(what, e);
+                }
+            }
         }
     }
 
