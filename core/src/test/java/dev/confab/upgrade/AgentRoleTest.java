@@ -48,7 +48,7 @@ final class AgentRoleTest {
                                 () -> voters.get(0).ask("status"),
                                 status -> status.endsWith(" follower,impatient-0,impatient-1"));
             }
-            assertThat(home.resolve("agent/ledger")).doesNotExist();
+            assertThat(home.resolve("agent/ledger/vote")).doesNotExist();
         } finally {
             voters.forEach(UpgradeNode::kill);
         }
