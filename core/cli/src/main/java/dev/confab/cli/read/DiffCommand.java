@@ -64,6 +64,9 @@ public final class DiffCommand extends ClusterCommand {
 
     /** A value may only have been resealed. */
     private boolean differsInPlaintext(ChangeView change) {
+        if (change.before().isEmpty() || change.after().isEmpty()) {
+            return true;
+        }
         KeyFiles keys = program().keyFiles();
         String second = other == null ? namespace : other;
         return !change.before()

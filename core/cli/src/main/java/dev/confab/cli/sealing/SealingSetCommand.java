@@ -9,7 +9,6 @@ import dev.confab.cli.write.WriteOptions;
 import dev.confab.internal.api.message.AccessMessages.SealBody;
 import dev.confab.internal.api.message.AccessMessages.SealOutcome;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.json.Members;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.write.ClientSealing;
 import dev.confab.sealing.PublicSealKey;
@@ -61,7 +60,7 @@ final class SealingSetCommand extends PermissionCommand {
         if (before.isEmpty()) {
             confirmSealing(cluster, key);
         } else if (!before.get().equals(key.id())) {
-            confirm("replaces the key " + before.get() + " of " + prefix, key);
+            confirmRotation(before.get(), key);
         }
         SealBody body = new SealBody(Base64.getEncoder().encodeToString(key.toRaw()));
         SealOutcome report = cluster.send(
@@ -77,10 +76,26 @@ final class SealingSetCommand extends PermissionCommand {
         warnOf(
                 report.silentNodes(),
                 "did not answer, so their release and keys are unknown; repeat this command to ask again");
-        Members json = Json.object("prefix", prefix, "keyId", key.id(), "before", before)
-                .withAll(Json.copyOf(report));
-        json.remove("write"); // the report of the write has its members
-        return Report.of(report.write()).with(remainder(report), json);
+        return Report.of(report.write())
+                .with(
+                        remainder(report),
+                        Json.object(
+                                "prefix",
+                                prefix,
+                                "keyId",
+                                key.id(),
+                                "before",
+                                before,
+                                "plaintext",
+                                report.plaintext(),
+                                "onOldKeys",
+                                report.onOldKeys(),
+                                "nodesLackingKey",
+                                report.nodesLackingKey(),
+                                "olderNodes",
+                                report.olderNodes(),
+                                "silentNodes",
+                                report.silentNodes()));
     }
 
     private void warnOfSharedKey(ClusterClient cluster, PublicSealKey key) {
@@ -101,6 +116,10 @@ final class SealingSetCommand extends PermissionCommand {
             program().warn("there is no namespace at or below " + prefix + " yet (confab get lists the namespaces)");
         }
         confirm("seals " + prefix + " and all below it for good (namespaces so far: " + namespaces + ")", key);
+    }
+
+    private void confirmRotation(String before, PublicSealKey key) {
+        confirm("replaces the key " + before + " of " + prefix, key);
     }
 
     private void confirm(String effect, PublicSealKey key) {

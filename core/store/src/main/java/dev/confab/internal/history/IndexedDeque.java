@@ -1,7 +1,6 @@
 package dev.confab.internal.history;
 
 import java.util.Arrays;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A queue with an index: added to at both ends, taken from at the front. Not thread-safe. */
@@ -34,7 +33,10 @@ final class IndexedDeque<T> {
 
     @SuppressWarnings("unchecked") // nothing else is put in
     T get(int index) {
-        return (T) elements[head + Objects.checkIndex(index, size)];
+        if (index < 0 || index >= size) {
+            throw new IndexOutOfBoundsException("index " + index + " of " + size);
+        }
+        return (T) elements[head + index];
     }
 
     T removeFirst() {
@@ -44,9 +46,13 @@ final class IndexedDeque<T> {
         return first;
     }
 
-    /** Leaves room for half as many again, so each element is moved twice on average. */
+    /** Half of it at most is empty at the front, so each element is moved once on average. */
     private void makeRoom() {
-        elements = Arrays.copyOfRange(elements, head, head + size + size / 2 + INITIAL);
+        int capacity = head > elements.length / 2 ? elements.length : elements.length + elements.length / 2;
+        @Nullable Object[] wider = head > elements.length / 2 ? elements : Arrays.copyOf(elements, capacity);
+        System.arraycopy(elements, head, wider, 0, size);
+        Arrays.fill(wider, size, Math.min(wider.length, head + size), null);
+        elements = wider;
         head = 0;
     }
 

@@ -50,7 +50,7 @@ public record BroadcastOptions(
                 /* earlyEntriesMax= */ 1_024,
                 /* earlyBytesMax= */ 8 << 20,
                 /* chunkBytes= */ 256 << 10,
-                /* snapshotBytesMax= */ 1 << 30,
+                /* snapshotBytesMax= */ 1 << 30, // the largest store, with its versions and tombstones
                 /* snapshotKeepNanos= */ Duration.ofSeconds(30).toNanos(),
                 /* peersMax= */ 256);
     }
