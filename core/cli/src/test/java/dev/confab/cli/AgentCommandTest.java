@@ -14,6 +14,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -101,6 +102,24 @@ final class AgentCommandTest {
         assertThat(empty.exitCode()).isEqualTo(1);
         assertThat(alone.exitCode()).as(alone.err()).isEqualTo(3);
         assertThat(home).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldNotEndWithZeroIfASignalEndsItBeforeItHasWrittenOnce() {
+        RunningAgent agent = RunningAgent.start(
+                shop,
+                "a",
+                "--once",
+                "--to=" + home.resolve("a.json"),
+                "--timeout=60s",
+                "--seeds=" + FreePorts.address());
+        await().atMost(PATIENCE)
+                .until(() -> Stream.of(agent.thread().getStackTrace())
+                        .anyMatch(frame -> frame.getMethodName().equals("awaitReady")));
+
+        agent.thread().interrupt();
+
+        assertThat(agent.end().join().exitCode()).isEqualTo(1);
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ import dev.confab.internal.replica.Layers;
 import dev.confab.internal.settings.BeanRejections.Failure;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.watch.Delivery;
+import dev.confab.watch.Listener;
 import dev.confab.watch.Watch;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Keeps files equal to the values of a namespace. To the node each file is a bean, so one that does not take a value is a rejection, fails
@@ -29,7 +31,7 @@ final class Agent implements BeanContainer, AutoCloseable {
     /** After a file was replaced, so that a burst of changes causes few reloads. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /** A failure may pass, as with a full disk or a program that is starting. The delay doubles, since a reload may disturb. */
+    /** A failure may be temporary, as with a full disk. The delay doubles, since reloads are disruptive. */
     private static final Duration RETRY_MIN = Duration.ofSeconds(2);
 
     private static final Duration RETRY_MAX = Duration.ofHours(1);
@@ -41,8 +43,8 @@ final class Agent implements BeanContainer, AutoCloseable {
     private final LayeredMap layers;
     private final LayeredView view;
     private final List<ManagedFile> files;
-    private final List<Reload> reloads;
-    private long pauseEndNanos = System.nanoTime(); // this and the next are confined to the thread
+    private long pauseEndNanos = System.nanoTime(); // this and the next two are confined to the thread
+    private long retryMillis;
     private Future<?> retry = CompletableFuture.completedFuture(null);
     private volatile boolean isStarted;
     private volatile boolean isReady;
@@ -52,62 +54,57 @@ final class Agent implements BeanContainer, AutoCloseable {
         this.layers = confab.layered(namespace.split("/", -1));
         this.view = reads.views().of(new Layers(List.of(), layers.namespaces()));
         this.files = files;
-        this.reloads = Reload.of(files);
         reads.beans().add(this);
     }
 
     /** Updates the files now and after each change. */
     void follow() {
         Watch watch = Watch.namespace().mode(Delivery.LATEST).on(thread);
-        Runnable update = () -> updateOrRetry(false, RETRY_MIN);
-        layers.listen(watch.withPresent(), event -> update.run());
-        for (String namespace : layers.namespaces()) {
-            reads.watches().listen(SystemNamespaces.order(namespace), watch, event -> update.run());
-            reads.watches().listen(SystemNamespaces.schema(namespace), watch, event -> update.run());
+        Listener listener = event -> updateAndRetry(false);
+        layers.listen(watch.withPresent(), listener);
+        for (String layer : layers.namespaces()) {
+            Stream.of(SystemNamespaces.order(layer), SystemNamespaces.schema(layer), SystemNamespaces.sealRecord(layer))
+                    .forEach(records -> reads.watches().listen(records, watch, listener));
         }
     }
 
-    /** In place of {@link #follow}. Returns whether all files have the present values. */
-    boolean updateOnce() throws InterruptedException {
-        return update(false);
-    }
-
-    private void updateOrRetry(boolean isRetry, Duration delay) {
+    private void updateAndRetry(boolean isRetry) {
         try {
             if (update(isRetry)) {
                 retry.cancel(false);
-            } else if (isRetry || retry.isDone()) {
-                Duration next = delay.compareTo(RETRY_MAX) < 0 ? delay.multipliedBy(2) : delay;
-                retry = thread.schedule(() -> updateOrRetry(true, next), delay.toMillis(), TimeUnit.MILLISECONDS);
+                retryMillis = isRetry ? Math.min(2 * retryMillis, RETRY_MAX.toMillis()) : RETRY_MIN.toMillis();
+                if (isAnyRejected()) {
+                    retry = thread.schedule(() -> updateAndRetry(true), retryMillis, TimeUnit.MILLISECONDS);
+                }
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // it closes
+            Thread.currentThread().interrupt(); // the agent is closing
         }
     }
 
-    /** Writes all files before any reload, so that a program gets a certificate and its key together. */
-    private boolean update(boolean isRetry) throws InterruptedException {
+    /** Gives the files the present values. Returns whether it has tried to install any. */
+    boolean update(boolean isRetry) throws InterruptedException {
         TimeUnit.NANOSECONDS.sleep(pauseEndNanos - System.nanoTime());
         LayeredValues values = view.present();
-        boolean isNew = false;
-        for (ManagedFile file : files) {
-            isNew |= file.write(values, isRetry);
-        }
-        if (isNew || isRetry || !isStarted) {
-            for (Reload reload : reloads) {
-                reload.runIfDue();
-            }
-            pauseEndNanos = System.nanoTime() + PAUSE.toNanos();
+        boolean hasTried = false;
+        for (FileGroup group : FileGroup.of(files)) {
+            hasTried |= group.update(values, isRetry || !isStarted);
         }
         if (Thread.interrupted()) {
             throw new InterruptedException(); // a write that this has cut short is no fault of the values
+        } else if (hasTried) {
+            pauseEndNanos = System.nanoTime() + PAUSE.toNanos();
         }
         List<Failure> failures =
                 files.stream().flatMap(file -> file.finish(values).stream()).toList();
         reads.settings().beans().replace(this, values, failures);
         isReady = files.stream().allMatch(ManagedFile::isWritten);
         isStarted = true;
-        return failures.isEmpty();
+        return hasTried;
+    }
+
+    boolean isAnyRejected() {
+        return files.stream().anyMatch(ManagedFile::isRejected);
     }
 
     @Override

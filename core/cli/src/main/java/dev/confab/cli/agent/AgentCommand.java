@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  confab agent prod/acme/mailer --to /config/app.yaml",
             "  confab agent prod/acme/edge --key nginx.conf --to /etc/nginx/nginx.conf \\",
-            "    --check 'nginx -t -c \"$CONFAB_FILE\"' --reload 'nginx -s reload'",
+            "    --check 'nginx -t -c \"$CONFAB_FILE\"' --reload 'test ! -s /run/nginx.pid || nginx -s reload'",
             "",
             "Several files go into the options file: confab.agent.files[0].to, confab.agent.files[0].key, ...",
             "Whoever may write a file such as nginx.conf can run code as the user of the agent."
@@ -64,10 +64,10 @@ public final class AgentCommand extends ProgramCommand {
     @Option(names = "--expose-secrets", description = "Write sealed values even if all users can read the file.")
     private @Nullable Boolean exposeSecrets;
 
-    @Option(names = "--once", description = "Write the files and end, without a part in rollouts.")
+    @Option(names = "--once", description = "Write the files and exit; takes no part in rollouts.")
     private boolean isOnce;
 
-    @Option(names = "--node", paramLabel = "NAME", description = "Its name; by default from namespace and host.")
+    @Option(names = "--node", paramLabel = "NAME", description = "Its name; by default made of file and host.")
     private @Nullable String node;
 
     @Option(names = "--data-directory", paramLabel = "DIRECTORY", description = "For a start without the cluster.")
@@ -81,14 +81,15 @@ public final class AgentCommand extends ProgramCommand {
 
     @Override
     public Integer call() {
-        return NodeRunner.untilSignal(() -> {
-            AgentSettings settings = new AgentSettings(given(), labels, isOnce);
+        return NodeRunner.untilSignal(isOnce ? ExitCode.REFUSED : ExitCode.DONE, () -> {
+            AgentSettings settings = new AgentSettings(settingsWithFlags(), labels, isOnce);
             settings.ignored().forEach(name -> program().warn("confab agent does not use " + name));
             try (Confab confab = (Confab) NodeAccess.CONFAB.get().startForBeans(settings.options());
                     Agent agent = new Agent(confab, settings.namespace(), settings.files())) {
                 awaitValues(confab);
                 if (isOnce) {
-                    return agent.updateOnce() ? ExitCode.DONE : ExitCode.REFUSED;
+                    agent.update(false);
+                    return agent.isAnyRejected() ? ExitCode.REFUSED : ExitCode.DONE;
                 }
                 agent.follow();
                 return NodeRunner.serve(confab, program(), status -> {});
@@ -96,7 +97,7 @@ public final class AgentCommand extends ProgramCommand {
         });
     }
 
-    private ConnectionSettings given() {
+    private ConnectionSettings settingsWithFlags() {
         String file = AgentSettings.FILES + ".";
         List<String> keyFiles = unseal == null
                 ? List.of()
@@ -123,7 +124,7 @@ public final class AgentCommand extends ProgramCommand {
                         .with("status-page", statusPage));
     }
 
-    /** An agent that stays waits for its cluster without a limit, and says what for. */
+    /** Without {@code --once}, waits for the cluster indefinitely and logs why. */
     private void awaitValues(Confab confab) throws InterruptedException {
         while (true) {
             try {

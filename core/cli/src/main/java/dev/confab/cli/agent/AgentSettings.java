@@ -6,6 +6,7 @@ import dev.confab.cli.ConnectionSettings;
 import dev.confab.cli.node.CommandOptions;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.local.LocalAddresses;
+import dev.confab.internal.local.PodDefaults;
 import dev.confab.internal.options.OptionTable;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,6 @@ import java.util.stream.Stream;
 /** The options of {@code confab agent}, checked. Used once. */
 final class AgentSettings {
     static final String FILES = "agent.files";
-
-    private static final int NAME_CHARS_MAX = 64;
 
     private final CommandOptions source;
     private final ConfabOptions.Builder options = ConfabOptions.builder();
@@ -30,8 +29,7 @@ final class AgentSettings {
         this.files = source.groups(FILES, FileOptions.class).values().stream()
                 .map(ManagedFile::new)
                 .toList();
-        if (files.isEmpty()
-                || files.stream().map(ManagedFile::toString).distinct().count() < files.size()) {
+        if (files.isEmpty() || files.stream().map(ManagedFile::path).distinct().count() < files.size()) {
             throw new IllegalArgumentException("an agent needs --to FILE or confab.agent.files, and each file once");
         }
         List<Address> others = Stream.concat(settings.findAll("seeds").stream(), source.text("discovery").stream())
@@ -53,12 +51,14 @@ final class AgentSettings {
         }
     }
 
-    /** The same at each start, as a data directory demands, unless the process may run beside the agent that stays. */
+    /** The same at each start, as a data directory demands, unless the process may run beside an agent for the same file. */
     private String defaultName(boolean isTemporary) {
-        String name = ("agent-" + namespace + "-" + LocalAddresses.hostName().orElse("host")
-                        + (isTemporary ? "-" + ProcessHandle.current().pid() : ""))
-                .replaceAll("[^A-Za-z0-9._-]", "-");
-        return name.substring(Math.max(0, name.length() - NAME_CHARS_MAX));
+        long number = isTemporary
+                ? ProcessHandle.current().pid()
+                : files.get(0).path().toString().hashCode() & 0xffff;
+        return PodDefaults.name(
+                        "agent-" + number + "-" + LocalAddresses.hostName().orElse("host"))
+                .name();
     }
 
     ConfabOptions options() {

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What one file is to hold at one revision. Used once. */
 final class FileContent {
-    /** Those that come back from a double as they were written. */
+    /** Numbers that survive a round trip through a double, and print without an exponent. */
     private static final Pattern CANONICAL_NUMBER =
-            Pattern.compile("(?=.{1,15}$)(?!-0$)-?(0|[1-9][0-9]*)(\\.[0-9]*[1-9])?");
+            Pattern.compile("(?=.{1,15}$)(?!-0$|-?0\\.0{6})-?(0|[1-9][0-9]*)(\\.[0-9]*[1-9])?");
 
     private final LayeredValues values;
     private final List<Schema> schemas;
@@ -40,17 +40,17 @@ final class FileContent {
                 values.namespaces().stream().map(values.state()::schemaOf).toList();
     }
 
-    /** @throws Refusal if the key has no value that this node can use */
-    byte[] ofKey(String key, boolean resolves) {
-        return read(key, resolves).text().getBytes(UTF_8);
+    /** @throws RejectedException if the key has no value that this node can use */
+    byte[] ofKey(String key, boolean resolvePlaceholders) {
+        return read(key, resolvePlaceholders).text().getBytes(UTF_8);
     }
 
-    /** @throws Refusal if any key has no value that this node can use */
-    byte[] ofAll(ConfigFormat format, boolean quotes) {
+    /** @throws RejectedException if any key has no value that this node can use */
+    byte[] ofAll(ConfigFormat format, boolean quoteAll) {
         String own = values.namespaces().get(0);
         List<String> keys = values.keysInOrder();
         if (keys.stream().allMatch(key -> values.layerOf(key) > 0)) {
-            throw new Refusal(null, "the namespace " + own + " has no keys; check its name, or put one");
+            throw new RejectedException(null, "the namespace " + own + " has no keys; check its name, or put one");
         }
         Map<String, String> flat = new LinkedHashMap<>();
         KeyTree tree = new KeyTree();
@@ -59,7 +59,7 @@ final class FileContent {
             if (format == ConfigFormat.PROPERTIES) {
                 flat.put(key, found.text());
             } else {
-                tree.add(key, quotes || found.isSecret() ? found.text() : typed(key, found.text()));
+                tree.add(key, quoteAll || found.isSecret() ? found.text() : typed(key, found.text()));
             }
         }
         return (switch (format) {
@@ -70,7 +70,7 @@ final class FileContent {
                 .getBytes(UTF_8);
     }
 
-    /** The keys that were asked for so far, with a value or without. */
+    /** The keys that were asked for so far, with a value or without, in uniform spelling. */
     Set<String> keysRead() {
         return keysRead;
     }
@@ -81,12 +81,12 @@ final class FileContent {
         return secretKey;
     }
 
-    private ResolvedText read(String key, boolean resolves) {
+    private ResolvedText read(String key, boolean resolvePlaceholders) {
         ResolvedText found;
         try {
-            found = ResolvedText.of(values, key, resolves, keysRead);
+            found = ResolvedText.of(values, key, resolvePlaceholders, keysRead);
         } catch (IllegalArgumentException | SealedException e) {
-            throw new Refusal(key, String.valueOf(e.getMessage()));
+            throw new RejectedException(key, String.valueOf(e.getMessage()));
         }
         secretKey = found.isSecret() ? key : secretKey;
         return found;
@@ -104,7 +104,7 @@ final class FileContent {
                 .min(Comparator.comparing(ValueKind.STRING::equals))
                 .orElseGet(() -> guess(text));
         if (!kind.accepts(text)) {
-            throw new Refusal(key, "expected " + kind.expected() + ", as the schema of a layer says");
+            throw new RejectedException(key, "expected " + kind.expected() + ", as the schema of a layer says");
         }
         return switch (kind) {
             case BOOLEAN -> Boolean.valueOf(text.trim());

@@ -33,7 +33,7 @@ final class KeyTree {
             node.key = node.key.isEmpty() ? key : node.key;
         }
         if (node.value != null) {
-            throw twice(key);
+            throw duplicateKey(key);
         }
         node.value = value;
     }
@@ -56,10 +56,10 @@ final class KeyTree {
 
     /** A name cannot have both a value and a map, so beside {@code a} the key {@code a.b} keeps its dot. */
     private void putInto(Map<String, Object> map, String name) {
-        boolean isBoth = hasValue() && !children.isEmpty() && !isList;
-        if (map.put(name, isBoth ? value : plain()) != null) {
-            throw twice(key);
-        } else if (isBoth) {
+        boolean hasValueAndChildren = hasValue() && !children.isEmpty() && !isList;
+        if (map.put(name, hasValueAndChildren ? value : toValue()) != null) {
+            throw duplicateKey(key);
+        } else if (hasValueAndChildren) {
             children.forEach((below, child) -> child.putInto(map, name + "." + below));
         }
     }
@@ -69,12 +69,12 @@ final class KeyTree {
         return value != null && !value.equals("");
     }
 
-    private Object plain() {
+    private Object toValue() {
         if (value != null && children.isEmpty()) {
             return value;
         } else if (hasValue()) {
-            throw new Refusal(
-                    key, "a list or one of its items is there both as a text and in parts; remove one of them");
+            throw new RejectedException(
+                    key, "a list or one of its items has both a value and child keys; remove one of them");
         }
         return isList ? toList() : toMap();
     }
@@ -84,17 +84,17 @@ final class KeyTree {
         while (items.size() < children.size()) {
             KeyTree item = children.get(String.valueOf(items.size()));
             if (item == null) {
-                throw new Refusal(
+                throw new RejectedException(
                         key,
                         "its list has no item " + items.size()
                                 + "; run confab list renumber, or name the entries of a map with dots");
             }
-            items.add(item.plain());
+            items.add(item.toValue());
         }
         return items;
     }
 
-    private static Refusal twice(String key) {
-        return new Refusal(key, "another key has the same place in the file; remove one of them");
+    private static RejectedException duplicateKey(String key) {
+        return new RejectedException(key, "another key has the same place in the file; remove one of them");
     }
 }

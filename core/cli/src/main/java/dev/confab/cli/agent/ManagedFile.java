@@ -24,14 +24,15 @@ final class ManagedFile {
 
     private final FileOptions options;
     private final Path path;
-    private final @Nullable Hook check;
-    private final @Nullable Hook reload;
+    private final @Nullable ShellCommand check;
+    private final @Nullable ShellCommand reload;
     private volatile Set<String> keysRead = Set.of();
     private TargetFile target;
     private boolean isWritten;
     private @Nullable LayeredValues lastGood;
-    private byte @Nullable [] tried;
-    private @Nullable Refusal refusal;
+    private byte @Nullable [] content;
+    private @Nullable String secretKey;
+    private @Nullable RejectedException rejection;
 
     /** @throws IllegalArgumentException if the options do not fit together */
     ManagedFile(FileOptions options) {
@@ -46,8 +47,8 @@ final class ManagedFile {
         this.options = options;
         this.path = Path.of(options.to()).toAbsolutePath().normalize();
         this.target = new TargetFile(path, permissions(Objects.requireNonNullElse(options.mode(), "600")));
-        this.check = options.check() == null ? null : new Hook("check", options.check(), timeout);
-        this.reload = options.reload() == null ? null : new Hook("reload", options.reload(), timeout);
+        this.check = options.check() == null ? null : new ShellCommand("check", options.check(), timeout);
+        this.reload = options.reload() == null ? null : new ShellCommand("reload", options.reload(), timeout);
     }
 
     private static Set<PosixFilePermission> permissions(String octal) {
@@ -59,53 +60,58 @@ final class ManagedFile {
                 .collect(Collectors.toSet());
     }
 
-    /**
-     * Checks and writes the content for these values, or notes why not. Returns whether there was anything to do.
-     *
-     * @param isRetry whether content that has failed gets another try
-     */
-    boolean write(LayeredValues values, boolean isRetry) throws InterruptedException {
-        FileContent content = new FileContent(values);
-        byte[] before = tried;
-        tried = null;
+    /** Computes the content for these values, or notes why there is none. Returns whether it differs from the last one. */
+    boolean render(LayeredValues values) {
+        FileContent rendering = new FileContent(values);
+        byte[] before = content;
         try {
-            target = target.at(path);
-            target.deleteDrafts();
-            tried = options.key() == null
-                    ? content.ofAll(ConfigFormat.of(path), options.quote())
-                    : content.ofKey(options.key(), options.resolve());
-            if (Arrays.equals(tried, before) && (refusal == null ? target.holds(tried) : !isRetry)) {
-                return false;
-            }
-            refusal = null;
-            if (!target.holds(tried)) {
-                requirePrivacy(content);
-                target.replace(tried, check, reload != null);
-                Log.of(Agent.class)
-                        .info("wrote {} at revision {}", path, values.state().revision());
+            content = options.key() == null
+                    ? rendering.ofAll(ConfigFormat.of(path), options.quote())
+                    : rendering.ofKey(options.key(), options.resolve());
+            secretKey = rendering.secretKey();
+            keysRead = rendering.keysRead();
+        } catch (RejectedException e) {
+            content = null;
+            rejection = e;
+            rendering.keysRead().addAll(keysRead); // it has stopped at the first error
+            keysRead = rendering.keysRead();
+        }
+        return !Arrays.equals(before, content);
+    }
+
+    /** Checks and writes that content, or notes why not. */
+    void install() throws InterruptedException {
+        if (content == null) {
+            return;
+        }
+        rejection = null;
+        try {
+            target = target.followLinks(path);
+            target.deleteTemporaries();
+            if (!target.hasContent(content)) {
+                requirePrivacy();
+                target.replace(content, check, reload != null);
+                Log.of(Agent.class).info("wrote {}", path);
             }
             isWritten = true;
         } catch (RuntimeException | IOException e) {
-            refuse(e);
-        } finally {
-            keysRead = content.keysRead().stream().map(KeyGroups::uniform).collect(Collectors.toSet());
+            reject(e);
         }
-        return tried != null;
     }
 
-    private void requirePrivacy(FileContent content) throws IOException {
-        if (content.secretKey() != null && !options.exposeSecrets() && target.isWorldReadable()) {
-            throw new Refusal(
-                    content.secretKey(),
-                    "it is sealed, and all users could read the file; run chmod o-r on that, or give --expose-secrets");
+    private void requirePrivacy() throws IOException {
+        if (secretKey != null && !options.exposeSecrets() && target.isWorldReadable()) {
+            throw new RejectedException(
+                    secretKey,
+                    "it is sealed, and all users could read the file; run chmod o-r on the file, or give --expose-secrets");
         }
     }
 
     /** Returns whether there was an old file. */
-    boolean putBack() throws IOException {
-        boolean isBack = target.putBack();
-        isWritten = !isBack || lastGood != null;
-        return isBack;
+    boolean restore() throws IOException {
+        boolean isRestored = target.restore();
+        isWritten = !isRestored || lastGood != null;
+        return isRestored;
     }
 
     TargetFile target() {
@@ -113,23 +119,27 @@ final class ManagedFile {
     }
 
     @Nullable
-    Hook reload() {
+    ShellCommand reload() {
         return reload;
     }
 
-    void refuse(Exception cause) {
-        refusal = cause instanceof Refusal own
-                ? own
-                : new Refusal(
-                        null,
-                        "it cannot be replaced (" + cause
-                                + "); the agent must be its owner, and may need rights in its directory");
+    /** The first reason stays. */
+    void reject(Exception cause) {
+        String reason = "the file cannot be replaced (" + cause
+                + "); the agent must own it, be in its group, and be able to write its directory";
+        if (rejection == null) {
+            rejection = cause instanceof RejectedException own ? own : new RejectedException(null, reason);
+        }
+    }
+
+    boolean isRejected() {
+        return rejection != null;
     }
 
     /** Ends an update. The failure holds back all keys that have changed since the last good values. */
     Optional<Failure> finish(LayeredValues values) {
         LayeredValues good = lastGood;
-        if (refusal == null) {
+        if (rejection == null) {
             lastGood = values;
             return Optional.empty();
         }
@@ -141,10 +151,10 @@ final class ManagedFile {
             changed.add(BeanRejections.ORDER);
         }
         return Optional.of(new Failure(
-                toString(),
-                refusal.key == null ? causes : Set.of(refusal.key),
+                path.toString(),
+                rejection.key == null ? causes : Set.of(rejection.key),
                 changed,
-                String.valueOf(refusal.getMessage())));
+                String.valueOf(rejection.getMessage())));
     }
 
     /** Whether the file has had values of the cluster since the start. */
@@ -157,8 +167,7 @@ final class ManagedFile {
         return options.key() == null || keysRead.contains(KeyGroups.uniform(key));
     }
 
-    @Override
-    public String toString() {
-        return path.toString();
+    Path path() {
+        return path;
     }
 }

@@ -18,17 +18,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that another program reads. It is replaced by renames, so no reader sees half of it. From before a rename until the program has
- * reloaded, the old file stays under a second name: that is the way back, and after a kill the sign that a reload is due.
+ * A file that another program reads. It is replaced by renames, so no reader sees half of it. Until the program has reloaded, the old
+ * file stays as a backup, which after a kill also shows that a reload is due. If there was no old file, the backup is an empty directory.
  *
- * <p>The names of the helper files begin with a dot, so that {@code include *.conf} misses them. Immutable.
+ * <p>The names of these helper files begin with a dot, so that {@code include *.conf} misses them. Immutable.
  *
  * @param newMode the permissions that it gets if it does not exist
  */
 record TargetFile(Path path, Set<PosixFilePermission> newMode) {
 
-    /** Returns the file that this name leads to now, through symbolic links. */
-    TargetFile at(Path named) throws IOException {
+    TargetFile followLinks(Path named) throws IOException {
         boolean exists = Files.exists(named, NOFOLLOW_LINKS);
         if (exists && !Files.isRegularFile(named)) {
             throw new IOException("not a regular file");
@@ -36,82 +35,87 @@ record TargetFile(Path path, Set<PosixFilePermission> newMode) {
         return new TargetFile(exists ? named.toRealPath() : named, newMode);
     }
 
-    boolean holds(byte[] content) throws IOException {
+    boolean hasContent(byte[] content) throws IOException {
         return Files.exists(path)
                 && Files.size(path) == content.length
                 && Arrays.equals(Files.readAllBytes(path), content);
     }
 
     boolean isWorldReadable() throws IOException {
-        return isPosix()
-                && (Files.exists(path) ? Files.getPosixFilePermissions(path) : newMode)
-                        .contains(PosixFilePermission.OTHERS_READ);
+        return isPosix() && permissions().contains(PosixFilePermission.OTHERS_READ);
     }
 
-    /** @throws Refusal if the check fails; the file is as it was then */
-    void replace(byte[] content, @Nullable Hook check, boolean needsReload) throws IOException, InterruptedException {
-        // The JDK makes it private. It ends as the file does, since a check may choose its parser by that.
-        Path draft = Files.createTempFile(path.getParent(), ".confab-", "." + path.getFileName());
+    /** @throws RejectedException if the check fails; the file is unchanged then */
+    void replace(byte[] content, @Nullable ShellCommand check, boolean needsReload)
+            throws IOException, InterruptedException {
+        // The JDK makes it private. A check may choose its parser by the file's extension.
+        Path temporary =
+                Files.createTempFile(path.getParent(), prefix(), check == null ? "" : "." + path.getFileName());
         try {
-            Files.write(draft, content, WRITE, SYNC);
+            Files.write(temporary, content, WRITE, SYNC);
             if (check != null) {
-                check.run(draft);
+                check.run(temporary);
             }
             if (isPosix()) {
-                copyAccess(Files.getFileAttributeView(draft, PosixFileAttributeView.class));
+                copyAccess(Files.getFileAttributeView(temporary, PosixFileAttributeView.class));
             }
             if (needsReload && !isReloadDue()) {
-                var unused = Files.exists(path) ? Files.createLink(old(), path) : Files.createFile(old());
+                var unused = Files.exists(path) ? Files.createLink(backup(), path) : Files.createDirectory(backup());
             }
-            Renames.move(draft, path, ATOMIC_MOVE);
+            Renames.move(temporary, path, ATOMIC_MOVE);
         } finally {
-            Files.deleteIfExists(draft);
+            Files.deleteIfExists(temporary);
         }
     }
 
-    /** Fails if this user may not give the draft away: another owner or group could lock the program out, or let others in. */
-    private void copyAccess(PosixFileAttributeView draft) throws IOException {
-        PosixFileAttributes present = draft.readAttributes();
-        PosixFileAttributes wanted =
-                Files.exists(path) ? Files.readAttributes(path, PosixFileAttributes.class) : present;
-        if (!wanted.group().equals(present.group()) || !wanted.owner().equals(present.owner())) {
-            draft.setGroup(wanted.group());
-            draft.setOwner(wanted.owner());
+    /** Fails if this user may not set the owner or the group: other ones could lock the program out, or let others in. */
+    private void copyAccess(PosixFileAttributeView temporary) throws IOException {
+        if (Files.exists(path)) {
+            PosixFileAttributes wanted = Files.readAttributes(path, PosixFileAttributes.class);
+            temporary.setGroup(wanted.group());
+            temporary.setOwner(wanted.owner());
         }
-        draft.setPermissions(Files.exists(path) ? wanted.permissions() : newMode);
+        temporary.setPermissions(permissions());
     }
 
     boolean isReloadDue() {
-        return Files.exists(old());
+        return Files.exists(backup());
     }
 
     void onReloaded() throws IOException {
-        Files.deleteIfExists(old());
+        Files.deleteIfExists(backup());
     }
 
     /** Returns whether there was an old file to put back. A reload stays due. */
-    boolean putBack() throws IOException {
-        if (Files.size(old()) == 0 || Files.isSameFile(old(), path)) {
+    boolean restore() throws IOException {
+        if (Files.isDirectory(backup()) || Files.isSameFile(backup(), path)) {
             return false;
         }
-        Path link = path.resolveSibling(".confab-0." + path.getFileName());
-        Renames.move(Files.createLink(link, old()), path, ATOMIC_MOVE);
+        Renames.move(Files.createLink(path.resolveSibling(prefix() + 0), backup()), path, ATOMIC_MOVE);
         return true;
     }
 
     /** Deletes those that a killed agent has left. They may hold secrets. */
-    void deleteDrafts() throws IOException {
-        try (DirectoryStream<Path> drafts = Files.newDirectoryStream(path.getParent(), ".confab-[0-9]*")) {
-            for (Path draft : drafts) {
-                if (draft.toString().endsWith("." + path.getFileName())) {
-                    Files.deleteIfExists(draft);
-                }
+    void deleteTemporaries() throws IOException {
+        DirectoryStream.Filter<Path> isTemporary =
+                file -> String.valueOf(file.getFileName()).startsWith(prefix());
+        try (DirectoryStream<Path> left = Files.newDirectoryStream(path.getParent(), isTemporary)) {
+            for (Path file : left) {
+                Files.deleteIfExists(file);
             }
         }
     }
 
-    private Path old() {
-        return path.resolveSibling(".confab-old." + path.getFileName());
+    private String prefix() {
+        return "." + path.getFileName() + ".confab-new-";
+    }
+
+    private Path backup() {
+        return path.resolveSibling("." + path.getFileName() + ".confab-old");
+    }
+
+    private Set<PosixFilePermission> permissions() throws IOException {
+        return Files.exists(path) ? Files.getPosixFilePermissions(path) : newMode;
     }
 
     private boolean isPosix() {

@@ -1,6 +1,6 @@
 /**
- * {@code confab agent}: a node that keeps files for programs that are not Java. Read {@link dev.confab.cli.agent.Agent} first. Other
- * commands use a node as clients do; this one is to its node what a framework is, so it may use the same internals.
+ * {@code confab agent}: a node that keeps files for programs that are not Java. Read {@link dev.confab.cli.agent.Agent} first. It uses
+ * the same internals as the Spring integration.
  */
 @NullMarked
 package dev.confab.cli.agent;

@@ -3,6 +3,7 @@ package dev.confab.cli.node;
 import dev.confab.Confab;
 import dev.confab.Status;
 import dev.confab.cli.ConnectionSettings;
+import dev.confab.cli.ExitCode;
 import dev.confab.cli.ProgramCommand;
 import dev.confab.cli.Report;
 import dev.confab.internal.json.Json;
@@ -88,7 +89,7 @@ public final class NodeCommand extends ProgramCommand {
 
     @Override
     public Integer call() {
-        return NodeRunner.untilSignal(() -> {
+        return NodeRunner.untilSignal(ExitCode.DONE, () -> {
             ConnectionSettings given = given();
             try (TrialToken token = hasConsole ? TrialToken.ifNeeded(given, program()::warn) : null) {
                 NodeSettings settings = new NodeSettings(token == null ? given : given.with(token.said()), labels);

@@ -25,15 +25,15 @@ public final class NodeRunner {
 
     private NodeRunner() {}
 
-    /** Turns the log on, and runs the task. After a signal the process ends with 0, since supervisors take 143 for a failure. */
+    /** Turns the log on, and runs the task. After a signal the process ends with that code, since supervisors take 143 for a failure. */
     @SuppressWarnings("try") // the termination only has to be open
-    public static int untilSignal(Task task) {
+    public static int untilSignal(int exitCode, Task task) {
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "info"); // before the first logger
         try (Termination termination =
-                new Termination(CLOSE_MAX, () -> Runtime.getRuntime().halt(ExitCode.DONE))) {
+                new Termination(CLOSE_MAX, () -> Runtime.getRuntime().halt(exitCode))) {
             return task.run();
         } catch (InterruptedException e) {
-            return ExitCode.DONE; // asked to stop, and closed
+            return exitCode; // asked to stop, and closed
         }
     }
 

@@ -90,7 +90,8 @@ final class AgentRuleTest {
         var reads = NodeAccess.CONFAB.get().node(bench.confab).reads();
         Layers layers = new Layers(List.of(), List.of(AgentBench.NAMESPACE, "prod/acme", "prod", "global"));
         LayeredValues values = LayeredValues.of(layers, reads.keyring(), reads.stableState());
-        fresh.write(values, false);
+        fresh.render(values);
+        fresh.install();
         return fresh.finish(values).isEmpty() && !bench.read("fresh.yaml").contains("crash");
     }
 

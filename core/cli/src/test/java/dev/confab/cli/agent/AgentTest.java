@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.model.ImportMode;
 import dev.confab.testing.TestSealKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,7 +57,7 @@ final class AgentTest {
         bench.follow(TO, KEY, RELOAD, "check=! grep bad \"$CONFAB_FILE\" >&2");
 
         assertThat(bench.put("conf", "bad hunter2"))
-                .contains("its check ended with 1")
+                .contains("the check command exited with 1")
                 .doesNotContain("hunter2");
         assertThat(bench.read("conf")).isEqualTo("first");
         assertThat(bench.put("other", "1")).isEmpty();
@@ -70,7 +72,7 @@ final class AgentTest {
     void shouldPutTheOldFileBackAndLoadItIfTheReloadFails() {
         bench.follow(TO, KEY, RELOAD);
 
-        assertThat(bench.put("conf", "crash")).contains("its reload ended with 1");
+        assertThat(bench.put("conf", "crash")).contains("the reload command exited with 1");
 
         assertThat(bench.put("conf", "first")).isEmpty();
         assertThat(bench.read("conf")).isEqualTo("first");
@@ -93,7 +95,7 @@ final class AgentTest {
     void shouldEndACommandThatHangsWithItsChildren() {
         bench.follow(TO, KEY, "check=sleep 600 & echo $! > ~/pid; wait", "command-timeout=1s");
 
-        assertThat(bench.rejected().toString()).contains("its check was ended after 1000 ms");
+        assertThat(bench.rejected().toString()).contains("the check command was ended after 1000 ms");
         long child = Long.parseLong(await().until(() -> bench.read("pid").strip(), pid -> !pid.isEmpty()));
         await().atMost(PATIENCE)
                 .until(() -> ProcessHandle.of(child)
@@ -109,7 +111,7 @@ final class AgentTest {
         bench.own.put("conf", "second").join();
         await().atMost(PATIENCE).until(() -> bench.read("conf").equals("second"));
         first.close();
-        Files.writeString(home.resolve(".confab-123.conf"), "a secret");
+        Files.writeString(home.resolve(".conf.confab-new-123"), "a secret");
 
         // when
         Agent next = new Agent(bench.confab, AgentBench.NAMESPACE, bench.files(List.of(TO, KEY, RELOAD)));
@@ -149,6 +151,55 @@ final class AgentTest {
         assertThat(bench.put("conf", "crash")).isNotEmpty();
 
         assertThat(bench.read("loaded")).startsWith("firstfirst\ncrashcrash\nfirstfirst\n");
+    }
+
+    @Test
+    void shouldChangeAPairTogetherOrNotAtAll() {
+        // given
+        String reload = "reload=cmp -s ~/conf ~/other && echo $(cat ~/conf) >> ~/loaded";
+        bench.own.put("other", "first").join();
+        bench.follow(bench.files(
+                List.of(TO, KEY, reload),
+                List.of("to=~/other", "key=other", reload, "check=! grep -q bad $CONFAB_FILE")));
+
+        // when one fails its check
+        bench.own
+                .importValues(Map.of("conf", "bad", "other", "bad"), ImportMode.MERGE)
+                .join();
+
+        // then
+        assertThat(bench.rejection()).isNotEmpty();
+        assertThat(bench.rejected().toString()).contains("only together with");
+
+        // when the halves of a good pair come one by one
+        assertThat(bench.put("other", "second")).isNotEmpty();
+        assertThat(bench.put("conf", "second")).isEmpty();
+
+        // then
+        assertThat(bench.read("loaded").lines()).containsOnly("first", "second").endsWith("second");
+    }
+
+    @Test
+    void shouldPutAnEmptyFileBack() {
+        bench.own.put("conf", "").join();
+        bench.follow(TO, KEY, RELOAD);
+
+        assertThat(bench.put("conf", "crash")).isNotEmpty();
+
+        assertThat(bench.read("loaded")).startsWith("\ncrash\n\n");
+    }
+
+    @Test
+    void shouldRejectEveryKeyOfAFileThatItCannotWrite() {
+        bench.own.put("y", "1").join();
+        bench.own.put("x", "1").join();
+        bench.own.put("template", "${x} ${y}").join();
+        bench.follow(bench.files(List.of("to=~/missing/conf", KEY), List.of("to=~/t", "key=template", "resolve=true")));
+
+        assertThat(bench.put("conf", "second")).contains("cannot be replaced");
+        bench.own.remove("x").join();
+        assertThat(bench.rejection()).contains("cannot be resolved");
+        assertThat(bench.put("y", "2")).contains("cannot be resolved");
     }
 
     @Test

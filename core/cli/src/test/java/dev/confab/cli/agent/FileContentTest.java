@@ -64,7 +64,7 @@ final class FileContentTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             a=true;b=-12;c=0.5;d=0                     | {'a':true,'b':-12,'c':0.5,'d':0}
             a=007;b=1.10;c=no;d=TRUE;e=1e3;f=-0;g=null | {'a':'007','b':'1.10','c':'no','d':'TRUE','e':'1e3','f':'-0','g':'null'}
-            id=12345678901234567890                    | {'id':'12345678901234567890'}
+            id=12345678901234567890;tiny=0.0000001     | {'id':'12345678901234567890','tiny':'0.0000001'}
             log.org=a;log.org.web=b                    | {'log':{'org':'a','org.web':'b'}}
             errors[404]=a;errors[500]=b                | {'errors':{'404':'a','500':'b'}}
             a[0][0]=x;a[0][1]=y;a[1][0]=z              | {'a':[['x','y'],['z']]}
@@ -106,7 +106,7 @@ final class FileContentTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             hosts[2] | c          | its list has no item 1
-            hosts    | a,b        | both as a text and in parts
+            hosts    | a,b        | both a value and child keys
             hosts.0  | b          | same place in the file
             url      | ${missing} | the key missing, named by url, has no value
             url      | ${url}     | go in a circle

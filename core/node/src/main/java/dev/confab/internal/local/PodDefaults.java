@@ -47,7 +47,7 @@ public final class PodDefaults {
     }
 
     /** A name that is too long loses its domain; the first label has at most 63 characters. */
-    static PeerId name(String host) {
+    public static PeerId name(String host) {
         String name = host.length() > NAME_CHARS_MAX ? host.replaceFirst("(?<=.)\\..*", "") : host;
         return PeerId.of(
                 name.substring(Math.max(0, name.length() - NAME_CHARS_MAX)).replaceAll("[^A-Za-z0-9._-]", "-"));

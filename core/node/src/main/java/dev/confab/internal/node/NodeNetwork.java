@@ -71,7 +71,7 @@ final class NodeNetwork {
         return directory == null ? bound : new PeerIdentity(directory.identity().nonce(), bound.clusterId());
     }
 
-    /** A leader of any release offers no vote to a node that names no disk. */
+    /** A leader of any release offers no vote to a node whose nonce is 0. */
     private static PeerIdentity withoutDisk(LocalState local) {
         return new PeerIdentity(0, local.clusterBinding().peerIdentity().clusterId());
     }

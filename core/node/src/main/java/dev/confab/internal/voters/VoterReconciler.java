@@ -246,8 +246,8 @@ final class VoterReconciler {
         }
         id.ifPresent(candidateBackoff::forgive);
         return id.map(known -> await(VoterChangeRequest.Kind.PROMOTE, known, nowNanos))
-                .orElseGet(
-                        () -> refused("node " + node + " is not reachable, not known yet, or of a release that does not"
+                .orElseGet(() -> refused(
+                        "node " + node + " is not reachable, not known yet, an agent, or of a release that does not"
                                 + " support the cluster's rules, so it cannot become a voter"));
     }
 

@@ -112,7 +112,7 @@ final class Rejections {
     /** Counts and says what a bean rejects anew. */
     void rejectedByBean(Rejection rejection) {
         count.incrementAndGet();
-        tell(rejection, "the bean keeps what it had, and the next start may fail; put a good value");
+        tell(rejection, "the bean or file keeps what it had, and the next start may fail; put a good value");
     }
 
     /** Says that something is not taken yet. */

@@ -1,6 +1,7 @@
 package dev.confab.internal.settings;
 
 import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.state.KeyGroups;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -13,12 +14,12 @@ import java.util.Set;
 public record ResolvedText(String text, boolean isSecret) {
 
     /**
-     * @param resolves whether placeholders and their escapes are resolved
-     * @param asked takes the keys on which the result or the failure depends
+     * @param resolvePlaceholders whether placeholders and their escapes are resolved
+     * @param keysRead takes the keys on which the result or the failure depends, in uniform spelling
      * @throws IllegalArgumentException if the key or one that it names has no value; the message quotes no secret
      * @throws dev.confab.sealing.SealedException if this node cannot decrypt it
      */
-    public static ResolvedText of(LayeredValues values, String key, boolean resolves, Set<String> asked) {
+    public static ResolvedText of(LayeredValues values, String key, boolean resolvePlaceholders, Set<String> keysRead) {
         EffectiveTexts texts = new EffectiveTexts(values);
         try {
             List<String> spellings = values.values().value(key) != null ? List.of(key) : texts.spellings(key);
@@ -26,13 +27,13 @@ public record ResolvedText(String text, boolean isSecret) {
                 throw new IllegalArgumentException("no layer has this key; check its name, or put it");
             }
             String spelled = spellings.get(0);
-            String text = resolves ? texts.text(spelled) : values.readable(spelled);
+            String text = resolvePlaceholders ? texts.text(spelled) : values.readable(spelled);
             return new ResolvedText(
                     Objects.requireNonNull(text),
                     values.sealedNamespaceOf(spelled) != null || texts.firstSecret() != null);
         } finally {
-            asked.add(key);
-            asked.addAll(texts.asked().keys());
+            keysRead.add(KeyGroups.uniform(key));
+            keysRead.addAll(texts.asked().keys());
         }
     }
 

@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
  * A check or a reload: a line for the shell, from the local options. Its output may quote secrets, so it goes to the agent's own output and
  * nowhere else. Immutable.
  */
-record Hook(String name, String line, Duration timeout) {
+record ShellCommand(String name, String line, Duration timeout) {
 
-    /** @throws Refusal unless the command ends with 0 in time */
+    /** @throws RejectedException unless the command ends with 0 in time */
     void run(Path file) throws IOException, InterruptedException {
         ProcessBuilder shell = new ProcessBuilder(
                         File.separatorChar == '\\' ? List.of("cmd", "/c", line) : List.of("/bin/sh", "-c", line))
@@ -25,14 +25,15 @@ record Hook(String name, String line, Duration timeout) {
         try {
             process.getOutputStream().close();
             if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new Refusal(
+                throw new RejectedException(
                         null,
-                        "its " + name + " was ended after " + timeout.toMillis()
+                        "the " + name + " command was ended after " + timeout.toMillis()
                                 + " ms; if it needs longer, raise --command-timeout");
             } else if (process.exitValue() != 0) {
-                throw new Refusal(
+                throw new RejectedException(
                         null,
-                        "its " + name + " ended with " + process.exitValue() + "; the agent's log has the output");
+                        "the " + name + " command exited with " + process.exitValue()
+                                + "; the agent's log has the output");
             }
         } finally {
             if (process.isAlive()) {
