@@ -6,17 +6,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** A directory of the machine's file system. Thread-safe. */
 public final class RealDisk implements Disk {
-
-    private static final boolean IS_WINDOWS =
-            System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
 
     private final Path directory;
 
@@ -47,11 +42,7 @@ public final class RealDisk implements Disk {
 
     @Override
     public void rename(String from, String to) throws IOException {
-        Renames.move(
-                directory.resolve(from),
-                directory.resolve(to),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
+        Renames.replace(directory.resolve(from), directory.resolve(to));
         LocalizedFileNames.alias(directory, from);
         LocalizedFileNames.alias(directory, to);
     }
@@ -62,14 +53,9 @@ public final class RealDisk implements Disk {
         LocalizedFileNames.alias(directory, name);
     }
 
-    /** A rename is on disk only when its directory is. Windows cannot open one and does not need to. */
     @Override
     public void forceNames() throws IOException {
-        if (!IS_WINDOWS) {
-            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-                channel.force(true);
-            }
-        }
+        Renames.syncDirectory(directory);
     }
 
     @Override

@@ -10,11 +10,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * the directory.
  */
 public final class DurableFile {
-
-    private static final boolean IS_WINDOWS =
-            System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
 
     /** The JDK keeps a buffer as large as the largest write for as long as the thread lives. */
     private static final int PIECE_BYTES = 1 << 16;
@@ -117,20 +112,16 @@ public final class DurableFile {
             write(temporary, content);
             afterStep.run();
             if (previous != null) {
-                rename(file, previous);
+                Renames.replace(file, previous);
                 afterStep.run();
             }
-            rename(temporary, file);
+            Renames.replace(temporary, file);
             afterStep.run();
         } catch (IOException | RuntimeException | Error e) {
             deleteQuietly(temporary, e); // a full disk gets its space back
             throw e;
         }
-        syncDirectory(file.toAbsolutePath().getParent());
-    }
-
-    private static void rename(Path from, Path to) throws IOException {
-        Renames.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Renames.syncDirectory(file.toAbsolutePath().getParent());
     }
 
     private static void write(Path temporary, Content content) throws IOException {
@@ -140,15 +131,6 @@ public final class DurableFile {
             content.writeTo(out);
             out.flush();
             channel.force(true);
-        }
-    }
-
-    /** A rename is on disk only when its directory is. Windows cannot open one and does not need to. */
-    private static void syncDirectory(Path directory) throws IOException {
-        if (!IS_WINDOWS) {
-            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-                channel.force(true);
-            }
         }
     }
 
