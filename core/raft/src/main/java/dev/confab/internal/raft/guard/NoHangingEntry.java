@@ -3,7 +3,6 @@ package dev.confab.internal.raft.guard;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.impl.RaftContext;
 import io.atomix.protocols.raft.protocol.KeepAliveRequest;
-import java.util.function.Consumer;
 
 /**
  * Appends an entry that does nothing where another hangs. The engine commits only when a non-empty append is answered ({@code
@@ -14,19 +13,13 @@ public final class NoHangingEntry {
 
     private final RaftContext context;
     private final long patienceNanos;
-    private final Consumer<KeepAliveRequest> append;
     private long commitIndex;
     private long lastIndex;
     private long sinceNanos;
 
     NoHangingEntry(RaftContext context, long patienceNanos) {
-        this(context, patienceNanos, request -> context.getRaftRole().onKeepAlive(request));
-    }
-
-    NoHangingEntry(RaftContext context, long patienceNanos, Consumer<KeepAliveRequest> append) {
         this.context = context;
         this.patienceNanos = patienceNanos;
-        this.append = append;
     }
 
     void onTick(long nowNanos) {
@@ -39,7 +32,7 @@ public final class NoHangingEntry {
             sinceNanos = nowNanos;
         } else if (nowNanos - sinceNanos > patienceNanos && majorityHas(last)) {
             sinceNanos = nowNanos;
-            append.accept(nothing());
+            appendNothing(context);
         }
     }
 
@@ -50,17 +43,13 @@ public final class NoHangingEntry {
         return followers + 1 >= context.getCluster().getQuorum();
     }
 
-    /** Appends an entry that does nothing. Called where this node leads. */
+    /** On the leader: appends a keep-alive of no session. The engine applies it, and no state of ours sees it. */
     public static void appendNothing(RaftContext context) {
-        context.getRaftRole().onKeepAlive(nothing());
-    }
-
-    /** A keep-alive of no session: the engine appends and applies it, and no state of ours sees it. */
-    private static KeepAliveRequest nothing() {
-        return KeepAliveRequest.builder()
+        KeepAliveRequest nothing = KeepAliveRequest.builder()
                 .withSessionIds(new long[0])
                 .withCommandSequences(new long[0])
                 .withEventIndexes(new long[0])
                 .build();
+        context.getRaftRole().onKeepAlive(nothing);
     }
 }
