@@ -1,6 +1,6 @@
 package dev.confab.internal.raft;
 
-import dev.confab.internal.raft.guard.RaftGuards;
+import dev.confab.internal.raft.guard.NoVoteWhileALeaderIsHeard;
 import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
  */
 public record LeaderDisconnectDetector(
         RaftContext context,
-        RaftGuards raftGuards,
+        NoVoteWhileALeaderIsHeard stickiness,
         Consumer<MemberId> link,
         LongSupplier nanoTime,
         RandomGenerator random) {
@@ -36,7 +36,7 @@ public record LeaderDisconnectDetector(
     public void onConnectionLost(MemberId peer) {
         if (isMyLeader(peer)) {
             long lostNanos = nanoTime.getAsLong();
-            raftGuards.onLeaderLost();
+            stickiness.lost();
             long heartbeatNanos = context.getHeartbeatInterval().toNanos();
             Duration pause = Duration.ofNanos(heartbeatNanos * 3 / 2 + random.nextLong(heartbeatNanos));
             context.getThreadContext().schedule(pause, () -> standUnlessHeardSince(peer, lostNanos));
@@ -44,8 +44,8 @@ public record LeaderDisconnectDetector(
     }
 
     private void standUnlessHeardSince(MemberId leader, long lostNanos) {
-        if (isMyLeader(leader) && !raftGuards.hasHeardALeaderSince(lostNanos)) {
-            raftGuards.forgetLeader();
+        if (isMyLeader(leader) && !stickiness.hasHeardSince(lostNanos)) {
+            stickiness.forget();
             ((FollowerRole) context.getRaftRole()).poll();
         }
     }

@@ -263,17 +263,17 @@ public final class RaftLedger implements Ledger {
 
     @Override
     public Optional<ConfirmedHead> confirmedHead() {
-        return isLeader() ? engine.confirmedHead() : Optional.empty();
+        return isLeader() ? engine.quorumContact().last() : Optional.empty();
     }
 
     @Override
     public Set<VoterId> silentVoters() {
-        return engine.silentVoters();
+        return engine.quorumContact().silent();
     }
 
     @Override
     public long term() {
-        return engine.term();
+        return engine.context().getTerm();
     }
 
     @Override
@@ -304,14 +304,6 @@ public final class RaftLedger implements Ledger {
     /** For tests that look into the engine. */
     GuardedRaftContext context() {
         return engine.context();
-    }
-
-    /**
-     * Asks the engine for a snapshot of what it had when it was asked last; full files of the log go by themselves
-     * every 10 s.
-     */
-    void compact() {
-        engine.compact();
     }
 
     @Override
@@ -350,11 +342,12 @@ public final class RaftLedger implements Ledger {
     }
 
     private CompletableFuture<Void> append(byte[] entry) {
-        return engine.append(entry);
+        return engine.session().append(entry);
     }
 
+    /** The engine does not answer: the next entry begins a new session. */
     private void onStuck() {
-        engine.onStuck();
+        engine.session().reset();
     }
 
     /** Tries the other voters in turn, since one that is stalled too starts no election. Logs nothing: the log may be what blocks. */

@@ -281,7 +281,7 @@ final class FaultScenario implements AutoCloseable {
                 .until(() -> takes(writer::putLarge) && logs(next).size() > 1);
         List<String> before = logs(next);
         await().atMost(COMPACTED).until(() -> {
-            group.running().forEach(each -> each.ledger().compact());
+            group.running().forEach(each -> ForcedCompaction.start(each.ledger()));
             return !logs(next).contains(before.get(0));
         });
         group.network.heal();

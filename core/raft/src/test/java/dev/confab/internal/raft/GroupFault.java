@@ -77,7 +77,7 @@ enum GroupFault {
             scenario.group.startAll();
         }
     }),
-    COMPACT(scenario -> scenario.group.running().forEach(each -> each.ledger().compact())),
+    COMPACT(scenario -> scenario.group.running().forEach(each -> ForcedCompaction.start(each.ledger()))),
     /** Those that follow start again, and what was committed is not applied yet. */
     REPLAY_SLOWLY(scenario -> {
         PeerId leader = scenario.leader();

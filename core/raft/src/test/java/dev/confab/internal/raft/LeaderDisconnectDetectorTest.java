@@ -41,7 +41,11 @@ final class LeaderDisconnectDetectorTest {
     @Test
     void shouldStayWithALeaderThatItHearsAfterAPoll() {
         LeaderDisconnectDetector leaderDisconnectDetector = new LeaderDisconnectDetector(
-                follower.context, follower.raftGuards, leader -> {}, follower.nanos::get, new SplittableRandom(1));
+                follower.context,
+                follower.raftGuards.stickiness(),
+                leader -> {},
+                follower.nanos::get,
+                new SplittableRandom(1));
         // on the thread of the timers: a busy machine holds up both, so no heartbeat is missed
         follower.context.getThreadContext().schedule(Duration.ZERO, HEARTBEAT, this::hearLeader);
         await().until(() -> found.get() == 1);

@@ -71,7 +71,7 @@ final class LeaderSessionTest {
     void shouldCloseTheSessionsBeforeIt() {
         for (int i = 0; i < 3; i++) {
             append();
-            engine.onStuck(); // as with another leader, the next entry opens another session
+            engine.session().reset(); // as with another leader, the next entry opens another session
         }
         append();
 
@@ -86,12 +86,21 @@ final class LeaderSessionTest {
         byte[] config = Serializer.using(RaftSerializers.SERVICE_NAMESPACE).encode(new ServiceConfig());
         long tomorrow = System.currentTimeMillis() + Duration.ofDays(1).toMillis();
         return new OpenSessionEntry(
-                engine.term(), tomorrow, "b", RaftNames.SERVICE, RaftNames.SERVICE, config, SEQUENTIAL, 60_000, 60_000);
+                engine.context().getTerm(),
+                tomorrow,
+                "b",
+                RaftNames.SERVICE,
+                RaftNames.SERVICE,
+                config,
+                SEQUENTIAL,
+                60_000,
+                60_000);
     }
 
     private void append() {
         byte[] nothing = WireWriter.create().writeCount(0).toBytes();
-        engine.append(Batch.encode(1, ++number, Instant.EPOCH, nothing))
+        engine.session()
+                .append(Batch.encode(1, ++number, Instant.EPOCH, nothing))
                 .orTimeout(10, TimeUnit.SECONDS)
                 .join();
     }

@@ -149,7 +149,7 @@ final class RaftGroupTest {
         }
         for (int i = 0; i < names.size(); i++) {
             if (i != away) {
-                ((RaftLedger) ledgers.get(i)).compact();
+                ForcedCompaction.start((RaftLedger) ledgers.get(i));
             }
         }
         await().atMost(Duration.ofSeconds(60))

@@ -210,7 +210,7 @@ final class RaftLedgerTest extends LedgerContract {
 
     /** The engine completes a snapshot 10 s after it took it. */
     private void awaitCompaction() {
-        ((RaftLedger) ledger).compact();
+        ForcedCompaction.start((RaftLedger) ledger);
         await().atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(200))
                 .until(() -> Files.notExists(directory.resolve("0000000000000000001.log")));

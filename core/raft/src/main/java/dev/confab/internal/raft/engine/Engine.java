@@ -4,7 +4,6 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.transport.OutboundConnectionEvent;
 import dev.confab.internal.gossip.transport.Transport;
-import dev.confab.internal.raft.ConfirmedHead;
 import dev.confab.internal.raft.LeaderDisconnectDetector;
 import dev.confab.internal.raft.LeaderSession;
 import dev.confab.internal.raft.LedgerOptions;
@@ -132,7 +131,7 @@ public final class Engine {
         this.journal = files.log();
         this.raftGuards = new RaftGuards(context, positionStore, journal, System::nanoTime, leftOut);
         this.quorumContact = new QuorumContact(context, type::head, System::nanoTime);
-        this.slowReplication = new SlowReplication(transport, addresses, context, raftGuards::onLeaderHeard);
+        this.slowReplication = new SlowReplication(transport, addresses, context, raftGuards.stickiness()::onHeard);
         messages.guard(new GuardChain(
                 context,
                 Stream.concat(Stream.of(quorumContact, slowReplication), raftGuards.inOrder().stream())
@@ -140,7 +139,7 @@ public final class Engine {
         this.positions =
                 new PositionExchange(transport, addresses, context, positionStore, raftGuards::last, System.nanoTime());
         this.leaderDisconnectDetector = new LeaderDisconnectDetector(
-                context, raftGuards, positions::link, System::nanoTime, new SplittableRandom());
+                context, raftGuards.stickiness(), positions::link, System::nanoTime, new SplittableRandom());
         this.missingLeader = new MissingLeader(context, System::nanoTime);
         // A stalled leader is better than none, and this voter's log may be the only one that can win.
         context.standOnlyIf(() -> !threads.isStalled() || missingLeader.isOverdue());
@@ -186,10 +185,6 @@ public final class Engine {
         context.getThreadContext().execute(task);
     }
 
-    public long term() {
-        return context.getTerm();
-    }
-
     public Optional<PeerId> leader() {
         RaftMember leader = context.getLeader();
         return leader == null
@@ -202,41 +197,17 @@ public final class Engine {
         return server.isLeader() && context.isReady() && !threads.isStopped();
     }
 
-    /** What a majority has confirmed last; absent where it does not lead. */
-    public Optional<ConfirmedHead> confirmedHead() {
-        return quorumContact.last();
+    public QuorumContact quorumContact() {
+        return quorumContact;
     }
 
-    public Set<VoterId> silentVoters() {
-        return quorumContact.silent();
-    }
-
-    /** Appends an entry, on a leader; see {@link LeaderSession#append}. */
-    public CompletableFuture<Void> append(byte[] entry) {
-        return session.append(entry);
-    }
-
-    /** The engine does not answer: the next entry begins anew. */
-    public void onStuck() {
-        session.reset();
+    public LeaderSession session() {
+        return session;
     }
 
     /** The leader will not be heard again, so another may be elected before the timeout. */
     public void forgetLeader() {
-        raftGuards.forgetLeader();
-    }
-
-    /** That peer is reached again: a leader tries it with the next heartbeat, whatever its back-off says. */
-    void onPeerBack(VoterId peer) {
-        run(() -> raftGuards.onPeerBack(peer.memberId()));
-    }
-
-    /** Takes a snapshot now and drops the files of the log below it, and ends the last one, so that the next time it goes too. */
-    public void compact() {
-        run(() -> {
-            context.compact();
-            journal.endFile();
-        });
+        raftGuards.stickiness().forget();
     }
 
     /** It goes on as a member that never answers, as if its process were gone: the others elect another leader. */
@@ -300,7 +271,7 @@ public final class Engine {
         }
         VoterId peer = VoterId.of(event.peer());
         switch (event.state()) {
-            case CONNECTED -> onPeerBack(peer);
+            case CONNECTED -> run(() -> raftGuards.onPeerBack(peer.memberId()));
             case RECONNECTING -> run(() -> leaderDisconnectDetector.onConnectionLost(peer.memberId()));
             case CONNECTING, DISCONNECTED -> {}
         }

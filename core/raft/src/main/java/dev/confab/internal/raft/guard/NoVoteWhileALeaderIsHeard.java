@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A leader is heard for one election timeout, by the monotonic clock. It is forgotten at once when it stands itself, when it
  * hands over, and a heartbeat after the connection to it broke, if it is silent.
  */
-final class NoVoteWhileALeaderIsHeard implements RaftGuard {
+public final class NoVoteWhileALeaderIsHeard implements RaftGuard {
 
     private final EngineState engine;
     private final long electionTimeoutNanos;
@@ -35,23 +35,23 @@ final class NoVoteWhileALeaderIsHeard implements RaftGuard {
     }
 
     /** The leader has said, or its connection has shown, that it will not be heard again. */
-    void forget() {
+    public void forget() {
         heard = null;
     }
 
     /** The connection to the leader broke: it is forgotten unless it is heard within a heartbeat. */
-    void lost() {
+    public void lost() {
         isLost = true;
         lostNanos = nanoTime.getAsLong();
     }
 
-    void onHeard(MemberId leader) {
+    public void onHeard(MemberId leader) {
         heard = leader;
         heardNanos = nanoTime.getAsLong();
         isLost = false;
     }
 
-    boolean hasHeardSince(long nanos) {
+    public boolean hasHeardSince(long nanos) {
         return heard != null && heardNanos - nanos > 0;
     }
 

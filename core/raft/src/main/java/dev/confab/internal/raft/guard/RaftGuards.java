@@ -94,23 +94,11 @@ public final class RaftGuards {
         return knowledge.last();
     }
 
-    /** The leader will not be heard again, so another may be elected before the timeout. */
-    public void forgetLeader() {
-        stickiness.forget();
+    public NoVoteWhileALeaderIsHeard stickiness() {
+        return stickiness;
     }
 
-    public void onLeaderHeard(MemberId leader) {
-        stickiness.onHeard(leader);
-    }
-
-    public void onLeaderLost() {
-        stickiness.lost();
-    }
-
-    public boolean hasHeardALeaderSince(long nanos) {
-        return stickiness.hasHeardSince(nanos);
-    }
-
+    /** That peer is reached again: a leader tries it with the next heartbeat, whatever its back-off says. */
     public void onPeerBack(MemberId peer) {
         if (!leftOut.contains(EngineDefect.LONG_BACK_OFF)) {
             backOff.onBack(peer);

@@ -208,7 +208,7 @@ final class RaftGuardsTest {
         start();
         engine.hear(B, append(B, 1, 0, 0, 0, 1));
 
-        engine.run(engine.raftGuards::onLeaderLost);
+        engine.run(engine.raftGuards.stickiness()::lost);
         engine.nanos.addAndGet(GuardedEngine.HEARTBEAT.toNanos() - 1);
         assertThat(accepts(C, 1)).as("within a heartbeat").isFalse();
         engine.nanos.addAndGet(1);
