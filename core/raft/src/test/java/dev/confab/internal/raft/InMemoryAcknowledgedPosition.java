@@ -37,4 +37,12 @@ final class InMemoryAcknowledgedPosition implements AcknowledgedPositionStore {
     public Position snapshot() {
         return snapshot;
     }
+
+    @Override
+    public void settleWithAll(Position position, long highestTerm) {
+        settle(position);
+    }
+
+    @Override
+    public void force() {}
 }

@@ -154,14 +154,8 @@ public final class Broadcast {
         puller.onRefused(peer, nowNanos);
     }
 
-    /** How many early entries wait; never above the limit. */
-    int earlyEntries() {
-        return early.size();
-    }
-
-    /** How many bytes of early entries wait; never above the limit. */
-    long earlyBytes() {
-        return early.bytes();
+    EarlyEntries early() {
+        return early;
     }
 
     int snapshotsKept() {

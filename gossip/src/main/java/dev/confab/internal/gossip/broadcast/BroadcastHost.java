@@ -14,14 +14,11 @@ public interface BroadcastHost {
     BroadcastTree broadcastTree();
 
     /** Always the same. */
-    default Links links() {
-        return Links.FAST;
-    }
+    Links links();
 
     /** Null if this node believes every member. Always the same. */
-    default @Nullable VoterTrust voterTrust() {
-        return null;
-    }
+    @Nullable
+    VoterTrust voterTrust();
 
     /**
      * Two histories contradict each other: one revision with two chains, an entry that does not follow, or one epoch counter

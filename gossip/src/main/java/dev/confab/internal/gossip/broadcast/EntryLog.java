@@ -45,14 +45,10 @@ public interface EntryLog {
     boolean isContinuedBy(List<Entry> entries);
 
     /** Whether entries lead from that head of an earlier epoch to this log's, so that no snapshot is needed. */
-    default boolean includes(Head earlier) {
-        return false;
-    }
+    boolean includes(Head earlier);
 
     /** Whether that head is known to be of an epoch that neither replaces this log nor is replaced by it. */
-    default boolean isRival(Head other) {
-        return false;
-    }
+    boolean isRival(Head other);
 
     /** The present state. Costly, unless the log keeps it; asked for once per peer that needs it and head. */
     EntrySnapshot snapshot();

@@ -31,14 +31,10 @@ public interface MembershipHost {
     void onConfirmed(Head head, long askedNanos, long ageMillis);
 
     /** Whether a slow transfer from or to that member makes progress. A probe or its answer may be waiting behind it. */
-    default boolean isTransferring(Member member) {
-        return false;
-    }
+    boolean isTransferring(Member member);
 
     /** Whether that record is heard at all. */
-    default boolean isCredible(Member record) {
-        return true;
-    }
+    boolean isCredible(Member record);
 
     /** A peer told how far it has come; meant for {@code Broadcast.onProbe}. */
     void onHead(PeerId from, Head head);

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** One node that believes only voters, at revision 2, in a tree of 200. A head's signature is its chain here. */
-final class BelievingVotersTest implements BroadcastHost, VoterTrust {
+final class BelievingVotersTest implements PlainHost, VoterTrust {
 
     private static final Epoch EPOCH = new Epoch(1, 7);
     private static final BroadcastOptions OPTIONS = BroadcastOptions.DEFAULT;
@@ -142,7 +142,7 @@ final class BelievingVotersTest implements BroadcastHost, VoterTrust {
     void shouldKeepNoEarlyEntryOfAFollowerButFetchItWithTheMissingOnes() {
         List<OutgoingBroadcast> out = receive(FOLLOWER, signed(push(4, 4)));
         assertThat(words(out)).containsExactly("pull to follower");
-        assertThat(broadcast.earlyEntries()).isZero();
+        assertThat(broadcast.early().size()).isZero();
 
         out = receive(FOLLOWER, signed(new Range(request(out), head(4), entries(3, 4))));
         assertThat(words(out)).containsExactly("signed push 3-4");

@@ -23,7 +23,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Proves the bounds, and what a node does with peers that contradict, cheat, or fall silent in the middle. */
-class BroadcastTest implements BroadcastHost, EntryLog, Links {
+class BroadcastTest implements PlainHost, EntryLog, Links {
 
     private static final PeerId B = PeerId.of("b");
     private static final PeerId C = PeerId.of("c");
@@ -70,19 +70,19 @@ class BroadcastTest implements BroadcastHost, EntryLog, Links {
         for (int revision = 20; revision > 6; revision--) {
             push(revision, 10);
         }
-        assertThat(broadcast.earlyEntries()).isEqualTo(3); // those that come first
+        assertThat(broadcast.early().size()).isEqualTo(3); // those that come first
         push(8, 10);
-        assertThat(broadcast.earlyBytes()).isEqualTo(30);
+        assertThat(broadcast.early().bytes()).isEqualTo(30);
         push(6, 1);
         assertThat(head.revision()).isEqualTo(9);
         push(11, 101);
-        assertThat(broadcast.earlyEntries()).isZero();
+        assertThat(broadcast.early().size()).isZero();
     }
 
     @Test
     void shouldDropAnEntryThatIsTooFarAheadToEverWaitHere() {
         push(10, 1); // 6 to 9 could not all wait with it
-        assertThat(broadcast.earlyEntries()).isZero();
+        assertThat(broadcast.early().size()).isZero();
     }
 
     @Test
@@ -514,6 +514,16 @@ class BroadcastTest implements BroadcastHost, EntryLog, Links {
             head = snapshot.head();
         }
         return isInstalling;
+    }
+
+    @Override
+    public boolean includes(Head earlier) {
+        return false;
+    }
+
+    @Override
+    public boolean isRival(Head other) {
+        return false;
     }
 
     @Override

@@ -54,4 +54,14 @@ public abstract class QuietHost implements MembershipHost {
 
     @Override
     public void onContested(Member other) {}
+
+    @Override
+    public boolean isTransferring(Member member) {
+        return false;
+    }
+
+    @Override
+    public boolean isCredible(Member record) {
+        return true;
+    }
 }

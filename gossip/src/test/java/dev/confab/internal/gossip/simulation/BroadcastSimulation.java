@@ -8,7 +8,6 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.broadcast.Broadcast;
 import dev.confab.internal.gossip.broadcast.BroadcastCodec;
-import dev.confab.internal.gossip.broadcast.BroadcastHost;
 import dev.confab.internal.gossip.broadcast.BroadcastMessage;
 import dev.confab.internal.gossip.broadcast.BroadcastMessage.Signed;
 import dev.confab.internal.gossip.broadcast.BroadcastOptions;
@@ -17,6 +16,7 @@ import dev.confab.internal.gossip.broadcast.BroadcastTree;
 import dev.confab.internal.gossip.broadcast.Entry;
 import dev.confab.internal.gossip.broadcast.Lies;
 import dev.confab.internal.gossip.broadcast.OutgoingBroadcast;
+import dev.confab.internal.gossip.broadcast.PlainHost;
 import dev.confab.internal.gossip.broadcast.Sender;
 import dev.confab.internal.gossip.broadcast.VoterTrust;
 import dev.confab.internal.gossip.wire.HeadCodec;
@@ -128,7 +128,7 @@ final class BroadcastSimulation {
     }
 
     /** A node's life: its log at the start, what it may fall back to in a crash, its protocol. */
-    final class Node implements BroadcastHost, VoterTrust {
+    final class Node implements PlainHost, VoterTrust {
 
         final int number;
         final PeerId name;

@@ -3,14 +3,14 @@ package dev.confab.internal.gossip.simulation;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.broadcast.Broadcast;
-import dev.confab.internal.gossip.broadcast.BroadcastHost;
 import dev.confab.internal.gossip.broadcast.BroadcastTree;
+import dev.confab.internal.gossip.broadcast.PlainHost;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 
 /** One node of a {@link Fleet}: its log and its broadcast, as they run in production. */
-final class FleetNode implements BroadcastHost {
+final class FleetNode implements PlainHost {
 
     final int number;
     final PeerId name;

@@ -132,4 +132,14 @@ public final class SimulatedLog implements EntryLog {
         }
         return Chain.of(chain.array());
     }
+
+    @Override
+    public boolean includes(Head earlier) {
+        return false;
+    }
+
+    @Override
+    public boolean isRival(Head other) {
+        return false;
+    }
 }

@@ -16,12 +16,10 @@ public interface AcknowledgedPositionStore {
      * All other voters have said how far they are: this far and no further, and none of them stood in a term above that one.
      * Ends also the doubt about a vote that was lost.
      */
-    default void settleWithAll(Position position, long highestTerm) {
-        settle(position);
-    }
+    void settleWithAll(Position position, long highestTerm);
 
     /** Makes durable all that this voter has, before it tells others how far it is. */
-    default void force() {}
+    void force();
 
     /** The (term, index) of the newest snapshot, which the engine's own snapshots do not carry; NONE where there is none. */
     Position snapshot();
