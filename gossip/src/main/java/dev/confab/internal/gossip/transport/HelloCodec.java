@@ -25,14 +25,10 @@ final class HelloCodec {
     private HelloCodec() {}
 
     static Frame.Greeting write(Hello hello) {
-        return write(hello, VERSION, OLDEST_VERSION);
-    }
-
-    static Frame.Greeting write(Hello hello, int version, int oldestVersion) {
         WireWriter writer = WireWriter.create()
                 .writeInt(MAGIC)
-                .writeCount(version)
-                .writeCount(oldestVersion)
+                .writeCount(VERSION)
+                .writeCount(OLDEST_VERSION)
                 .writeString(hello.cluster())
                 .writeString(hello.node().name())
                 .writeString(hello.advertised().host())

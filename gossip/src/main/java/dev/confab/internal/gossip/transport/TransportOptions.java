@@ -110,11 +110,13 @@ public record TransportOptions(
         private Function<String, SubjectRule> subjectRules = subject -> SubjectRule.UNPROVEN;
         private Function<String, Traffic> traffic = subject -> Traffic.ORDINARY;
         private TransportLimits limits = TransportLimits.DEFAULT;
-        private Duration handshakeTimeout = Duration.ofSeconds(5);
-        private Duration silenceMax = Duration.ofSeconds(4);
-        private Duration backoffMin = Duration.ofMillis(20);
-        private Duration backoffMax = Duration.ofSeconds(2);
         private Supervisor supervisor = new Supervisor("", System::nanoTime);
+
+        // Only tests change these.
+        Duration handshakeTimeout = Duration.ofSeconds(5);
+        Duration silenceMax = Duration.ofSeconds(4);
+        Duration backoffMin = Duration.ofMillis(20);
+        Duration backoffMax = Duration.ofSeconds(2);
 
         private Builder(String cluster, PeerId node) {
             int bytes = cluster.getBytes(StandardCharsets.UTF_8).length;
@@ -198,28 +200,6 @@ public record TransportOptions(
             return this;
         }
 
-        /** How long TLS and hellos together may take; 5 s. */
-        public Builder handshakeTimeout(Duration value) {
-            this.handshakeTimeout = requirePositive("handshakeTimeout", value);
-            return this;
-        }
-
-        /** How long a connected peer may be silent; 4 s. */
-        public Builder silenceMax(Duration value) {
-            this.silenceMax = requirePositive("silenceMax", value);
-            return this;
-        }
-
-        /** The shortest and the longest pause between attempts to reconnect; 20 ms and 2 s. */
-        public Builder backoff(Duration min, Duration max) {
-            this.backoffMin = requirePositive("backoffMin", min);
-            this.backoffMax = requirePositive("backoffMax", max);
-            if (min.compareTo(max) > 0) {
-                throw new IllegalArgumentException("backoffMin must be <= backoffMax, was " + min + " > " + max);
-            }
-            return this;
-        }
-
         public Builder supervisor(Supervisor value) {
             this.supervisor = value;
             return this;
@@ -248,13 +228,6 @@ public record TransportOptions(
                     backoffMax,
                     new SplittableRandom(),
                     supervisor.watch("the network thread"));
-        }
-
-        private static Duration requirePositive(String name, Duration value) {
-            if (value.isNegative() || value.isZero()) {
-                throw new IllegalArgumentException(name + " must be > 0, was " + value);
-            }
-            return value;
         }
     }
 }

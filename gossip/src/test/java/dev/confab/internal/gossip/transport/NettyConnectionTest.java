@@ -162,7 +162,7 @@ class NettyConnectionTest {
     @Test
     void shouldNotWaitForItsPauseWhenTheOtherSideDialsFirst() throws IOException {
         // given: a node that will try again only in a minute
-        Transport a = startEcho(options("a").backoff(Duration.ofMinutes(1), Duration.ofMinutes(1)));
+        Transport a = startEcho(TestTimeouts.withBackoff(options("a"), Duration.ofMinutes(1), Duration.ofMinutes(1)));
         Address free = Address.parse(FreePorts.address());
         failure(a.send(free, "x", bytes("x")));
         // when
@@ -177,7 +177,7 @@ class NettyConnectionTest {
         try (ServerSocket socket = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             // given: a peer that says hello and then never a word
             Address address = new Address("127.0.0.1", socket.getLocalPort());
-            Transport a = start(options("a").silenceMax(Duration.ofMillis(900)));
+            Transport a = start(TestTimeouts.withSilenceMax(options("a"), Duration.ofMillis(900)));
             CompletableFuture<byte[]> reply = a.request(address, "x", bytes("x"), LONG);
             try (RawPeer silent = welcome(socket, hello("b", address, 1))) {
                 // then
@@ -194,8 +194,8 @@ class NettyConnectionTest {
     @Tag("slow")
     void shouldKeepAnIdleConnection() {
         // given: pings are due every 2 s, and b waits 3 s
-        Transport a = start(options("a").silenceMax(Duration.ofSeconds(1)));
-        Transport b = startEcho(options("b").silenceMax(Duration.ofSeconds(1)));
+        Transport a = start(TestTimeouts.withSilenceMax(options("a"), Duration.ofSeconds(1)));
+        Transport b = startEcho(TestTimeouts.withSilenceMax(options("b"), Duration.ofSeconds(1)));
         List<OutboundConnectionEvent> events = new CopyOnWriteArrayList<>();
         ask(a, b.advertised(), "x");
         a.onStateChange(events::add);
@@ -298,6 +298,7 @@ class NettyConnectionTest {
     }
 
     private static TransportOptions.Builder options(String node) {
-        return TransportOptions.builder("shop", PeerId.of(node)).backoff(Duration.ofMillis(5), Duration.ofMillis(200));
+        return TestTimeouts.withBackoff(
+                TransportOptions.builder("shop", PeerId.of(node)), Duration.ofMillis(5), Duration.ofMillis(200));
     }
 }

@@ -43,9 +43,9 @@ class StrangerTest {
     }
 
     private void start(Duration handshakeTimeout) {
-        node = NettyTransport.start(TransportOptions.builder("shop", PeerId.of("node"))
-                .handshakeTimeout(handshakeTimeout)
-                .build());
+        node = NettyTransport.start(
+                TestTimeouts.withHandshakeTimeout(TransportOptions.builder("shop", PeerId.of("node")), handshakeTimeout)
+                        .build());
         node.onRequest("echo", (hello, payload) -> CompletableFuture.completedFuture(payload));
         friend = NettyTransport.start(
                 TransportOptions.builder("shop", PeerId.of("friend")).build());
@@ -108,7 +108,7 @@ class StrangerTest {
     @Test
     void shouldTellAnotherProtocolVersionWhyItIsRefused() throws IOException {
         try (RawPeer stranger = dial()) {
-            stranger.write(HelloCodec.write(HELLO, 9, 8));
+            stranger.write(helloOfVersions(9, 8));
             assertThat(((Frame.Refusal) stranger.read()).reason())
                     .contains("protocol version must be 1 to 1, was 8 to 9");
             assertThat(stranger.isHungUpOn()).isTrue();
@@ -118,7 +118,7 @@ class StrangerTest {
 
     @Test
     void shouldUnderstandANewerNodeThatStillSpeaksItsVersionAndSaysMore() throws IOException {
-        byte[] hello = HelloCodec.write(HELLO, 9, 1).body();
+        byte[] hello = helloOfVersions(9, 1).body();
         try (RawPeer newer = dial()) {
             newer.write(new Frame.Greeting(java.util.Arrays.copyOf(hello, hello.length + 10)));
             assertThat(newer.read()).isInstanceOf(Frame.Greeting.class);
@@ -210,5 +210,12 @@ class StrangerTest {
         log.awaitLine(part);
         assertThat(TransportContract.ask(friend, node.advertised(), "after")).isEqualTo("after");
         assertThat(log.lines()).hasSize(1);
+    }
+
+    private static Frame.Greeting helloOfVersions(int newest, int oldest) {
+        byte[] body = HelloCodec.write(HELLO).body();
+        body[Integer.BYTES] = (byte) newest; // after the magic number
+        body[Integer.BYTES + 1] = (byte) oldest;
+        return new Frame.Greeting(body);
     }
 }

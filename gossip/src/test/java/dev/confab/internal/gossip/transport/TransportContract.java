@@ -41,7 +41,8 @@ abstract class TransportContract {
 
     /** Adds what the implementation needs, for instance TLS. */
     TransportOptions.Builder options(String node) {
-        return TransportOptions.builder("shop", PeerId.of(node)).backoff(Duration.ofMillis(5), Duration.ofMillis(200));
+        return TestTimeouts.withBackoff(
+                TransportOptions.builder("shop", PeerId.of(node)), Duration.ofMillis(5), Duration.ofMillis(200));
     }
 
     final Transport start(TransportOptions.Builder options) {

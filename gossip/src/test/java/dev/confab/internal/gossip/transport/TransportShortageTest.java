@@ -161,9 +161,11 @@ final class TransportShortageTest {
     }
 
     private static TransportOptions.Builder options(String name) {
-        return TransportOptions.builder("shop", PeerId.of(name))
-                .secret(ClusterSecret.of("the secret of all nodes in this test".getBytes(StandardCharsets.UTF_8)))
-                .silenceMax(Duration.ofMillis(400));
+        return TestTimeouts.withSilenceMax(
+                TransportOptions.builder("shop", PeerId.of(name))
+                        .secret(ClusterSecret.of(
+                                "the secret of all nodes in this test".getBytes(StandardCharsets.UTF_8))),
+                Duration.ofMillis(400));
     }
 
     private static Transport start(TransportOptions.Builder options) {
