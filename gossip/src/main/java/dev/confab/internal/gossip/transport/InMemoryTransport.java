@@ -6,7 +6,6 @@ import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -53,29 +52,13 @@ public class InMemoryTransport implements Transport {
         thread.setRemoveOnCancelPolicy(true);
     }
 
-    private Hello hello() {
+    Hello hello() {
         return self.with(options.peerIdentity().get());
     }
 
     @Nullable
     InMemoryTransport reach(Address to) {
         return to.equals(advertised()) ? this : null;
-    }
-
-    /** Links to this node begin anew with the next message. */
-    void endInboundLinks(String reason) {
-        lose(advertised(), reason);
-    }
-
-    private Optional<String> refusal(Hello from) {
-        if (!self.cluster().equals(from.cluster())) {
-            return Optional.of("cluster must be " + self.cluster() + ", was " + from.cluster());
-        }
-        return from.isSameNodeAs(self)
-                ? Optional.empty()
-                : hello().peerIdentity()
-                        .objection(from, self.cluster())
-                        .or(() -> options.admission().apply(from));
     }
 
     @Override
@@ -135,11 +118,6 @@ public class InMemoryTransport implements Transport {
             become(to, null, ConnectionState.RECONNECTING, "nobody listens there");
             throw notSent("cannot reach " + to + ": nobody listens there");
         }
-        Optional<String> refusal = target.refusal(hello());
-        if (refusal.isPresent()) {
-            become(to, target.self, ConnectionState.DISCONNECTED, refusal.get());
-            throw new TransportException(Kind.REFUSED, to + " refused this node: " + refusal.get());
-        }
         LocalDelivery delivery =
                 new LocalDelivery(this::hello, target.subjectHandlers, target.thread, thread, options.limits());
         Link link = new Link(target, delivery);
@@ -166,7 +144,6 @@ public class InMemoryTransport implements Transport {
     /** Without sockets to keep, each link begins anew with the next message. */
     @Override
     public void greetAgain() {
-        endInboundLinks("the identity of the other side has changed");
         links.keySet().forEach(to -> end(to, ConnectionState.RECONNECTING, "its identity has changed"));
     }
 
@@ -175,14 +152,7 @@ public class InMemoryTransport implements Transport {
         end(to, ConnectionState.DISCONNECTED, "disconnected from " + to);
     }
 
-    /** The node at that address is gone or out of reach. */
-    void lose(Address to, String reason) {
-        if (links.containsKey(to)) {
-            end(to, ConnectionState.RECONNECTING, reason);
-        }
-    }
-
-    private void end(Address to, ConnectionState next, String reason) {
+    void end(Address to, ConnectionState next, String reason) {
         Link link;
         synchronized (this) {
             link = links.remove(to);
@@ -193,7 +163,7 @@ public class InMemoryTransport implements Transport {
         }
     }
 
-    private void become(Address to, @Nullable Hello peer, ConnectionState next, @Nullable String reason) {
+    void become(Address to, @Nullable Hello peer, ConnectionState next, @Nullable String reason) {
         ConnectionState last = states.put(to, next);
         if (last != next && !thread.isShutdown()) {
             OutboundConnectionEvent event = new OutboundConnectionEvent(to, peer, next, reason, false);
