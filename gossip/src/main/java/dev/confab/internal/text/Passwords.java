@@ -1,5 +1,6 @@
 package dev.confab.internal.text;
 
+import java.util.function.ToIntBiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -49,7 +50,7 @@ public final class Passwords {
     /** Returns the text without private keys, the passwords of URLs, and the values of parameters and XML elements that are named like secrets. */
     public static String masked(String text) {
         String withoutKeys = PRIVATE_KEY.matcher(text).replaceAll("$1" + HIDDEN);
-        return maskParameters(maskUserInfo(XmlPasswords.masked(withoutKeys)));
+        return maskNamed(maskUserInfo(XmlPasswords.masked(withoutKeys)), NAME, Passwords::valueEnd);
     }
 
     private static String maskUserInfo(String text) {
@@ -84,13 +85,14 @@ public final class Passwords {
         return text.startsWith("://", at) || text.regionMatches(true, at, "jdbc:", 0, "jdbc:".length());
     }
 
-    private static String maskParameters(String text) {
+    /** Masks the value after each match of {@code form} whose first group is the name of a secret. */
+    static String maskNamed(String text, Pattern form, ToIntBiFunction<String, Matcher> valueEnd) {
         StringBuilder masked = new StringBuilder();
         int copied = 0;
-        Matcher name = NAME.matcher(text);
+        Matcher name = form.matcher(text);
         for (int from = 0; name.find(from); from = Math.max(copied, name.end())) {
             int start = name.end();
-            int end = isSecretParameter(name.group(1)) ? valueEnd(text, name.start(), start) : start;
+            int end = isSecretParameter(name.group(1)) ? valueEnd.applyAsInt(text, name) : start;
             if (end > start) {
                 masked.append(text, copied, start).append(HIDDEN);
                 copied = end;
@@ -99,14 +101,15 @@ public final class Passwords {
         return copied == 0 ? text : masked.append(text, copied, text.length()).toString();
     }
 
-    static boolean isSecretParameter(String name) {
+    private static boolean isSecretParameter(String name) {
         return SecretNames.isHiddenInText(name) && !HARMLESS.matcher(name).find();
     }
 
-    private static int valueEnd(String text, int nameStart, int from) {
+    private static int valueEnd(String text, Matcher name) {
+        int from = name.end();
         int quote = from < text.length() ? "\"'{[".indexOf(text.charAt(from)) : -1;
         int end = quote < 0 ? from : quotedEnd(text, from + 1, "\"'}]".charAt(quote));
-        String separators = quote < 0 ? separators(text, nameStart) : " \t\r\n,;&)}]";
+        String separators = quote < 0 ? separators(text, name.start()) : " \t\r\n,;&)}]";
         while (end < text.length() && separators.indexOf(text.charAt(end)) < 0) {
             end++;
         }

@@ -31,23 +31,10 @@ final class XmlPasswords {
         String masked = text;
         if (text.contains("</") || text.contains("/>") || text.endsWith("…")) {
             for (Pattern form : FORMS) {
-                masked = mask(masked, form.matcher(masked));
+                masked = Passwords.maskNamed(masked, form, XmlPasswords::valueEnd);
             }
         }
         return masked;
-    }
-
-    private static String mask(String text, Matcher form) {
-        StringBuilder masked = new StringBuilder();
-        int copied = 0;
-        for (int from = 0; form.find(from); from = Math.max(copied, form.end())) {
-            int end = Passwords.isSecretParameter(form.group(1)) ? valueEnd(text, form) : form.end();
-            if (end > form.end()) {
-                masked.append(text, copied, form.end()).append(Passwords.HIDDEN);
-                copied = end;
-            }
-        }
-        return masked.append(text, copied, text.length()).toString();
     }
 
     private static int valueEnd(String text, Matcher form) {
