@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -58,7 +57,7 @@ public final class BackupCatalog implements AutoCloseable {
         Listing listing = list();
         long highest = listing.heartbeats().stream().map(this::epochOfHeartbeat).reduce(0L, Math::max);
         Set<Long> read = new HashSet<>();
-        for (StoredBackup stored : newestFirst(listing)) {
+        for (StoredBackup stored : listing.newestFirst()) {
             State state = read.contains(stored.generation()) ? null : stateIfIntact(stored);
             if (state != null) {
                 read.add(stored.generation());
@@ -79,7 +78,7 @@ public final class BackupCatalog implements AutoCloseable {
         StoredBackup newest = null;
         Head head = Head.EMPTY;
         Set<Long> read = new HashSet<>();
-        for (StoredBackup stored : newestFirst(list())) {
+        for (StoredBackup stored : list().newestFirst()) {
             if (!read.add(stored.generation())) {
                 continue;
             }
@@ -160,12 +159,6 @@ public final class BackupCatalog implements AutoCloseable {
         } catch (IllegalStateException | UncheckedIOException e) {
             return null;
         }
-    }
-
-    private static List<StoredBackup> newestFirst(Listing listing) {
-        return listing.backups().stream()
-                .sorted(StoredBackup.OLDEST_FIRST.reversed())
-                .toList();
     }
 
     private Listing list() {

@@ -184,8 +184,7 @@ public final class BackupDirectory implements AutoCloseable {
 
     /** The newest backup with history, of that generation or an earlier one. */
     Optional<StoredBackup> lastFull(Listing listing, long generation) {
-        return listing.backups().stream()
-                .sorted(StoredBackup.OLDEST_FIRST.reversed())
+        return listing.newestFirst().stream()
                 .filter(backup -> backup.generation() <= generation && hasHistory(backup))
                 .findFirst();
     }

@@ -26,6 +26,10 @@ record Listing(List<StoredBackup> backups, List<Long> heartbeats, long claimed, 
         return backups.isEmpty() ? Optional.empty() : Optional.of(backups.get(backups.size() - 1));
     }
 
+    List<StoredBackup> newestFirst() {
+        return backups.stream().sorted(StoredBackup.OLDEST_FIRST.reversed()).toList();
+    }
+
     /** The newest backup, if the highest generation wrote it. */
     Optional<StoredBackup> newestOfGeneration() {
         return newest().filter(backup -> backup.generation() == generation());
