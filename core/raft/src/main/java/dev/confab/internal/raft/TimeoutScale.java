@@ -6,7 +6,7 @@ import java.time.Duration;
  * Scales the timeouts of calls that wait for a voter's disk with the election timeout. A fixed timeout shorter than an fsync would stop
  * all writes. Immutable.
  */
-public final class TimeoutScale {
+public record TimeoutScale(double factor) {
 
     /** Leaves timeouts as they are. */
     public static final TimeoutScale NONE = new TimeoutScale(1);
@@ -15,12 +15,6 @@ public final class TimeoutScale {
 
     /** Limits the wait before a lost request is retried. */
     private static final Duration ELECTION_TIMEOUT_MAX = Duration.ofSeconds(30);
-
-    private final double factor;
-
-    private TimeoutScale(double factor) {
-        this.factor = factor;
-    }
 
     /** Returns the scale for that election timeout; it never shortens a timeout. */
     public static TimeoutScale of(Duration electionTimeout) {
