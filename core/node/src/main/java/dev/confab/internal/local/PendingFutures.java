@@ -40,12 +40,9 @@ public final class PendingFutures {
     }
 
     private <T> void finish(CompletableFuture<T> told, @Nullable T result, @Nullable Throwable failure) {
-        if (open.remove(told)) {
-            tell(told, result, failure);
+        if (!open.remove(told)) {
+            return;
         }
-    }
-
-    private static <T> void tell(CompletableFuture<T> told, @Nullable T result, @Nullable Throwable failure) {
         if (failure == null) {
             told.complete(result);
         } else {

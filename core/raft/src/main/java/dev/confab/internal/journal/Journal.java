@@ -294,9 +294,6 @@ public final class Journal implements AutoCloseable {
     /** Makes all that was appended durable, as far as the options ask for it, and promises it. Blocks for as long as the disk takes. */
     public void force() throws IOException {
         requireOpen();
-        if (forced.index() == lastIndex) {
-            return;
-        }
         try {
             forceLast();
         } catch (IOException e) {

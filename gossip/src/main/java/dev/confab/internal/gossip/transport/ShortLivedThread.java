@@ -25,20 +25,21 @@ public final class ShortLivedThread {
 
     /** Begins to load Netty, so that the caller can do other work before its first {@link #call}. Returns at once. */
     public static void preload(String name) {
-        start(name, FirstUse::prepare);
+        HostResolver.daemon(FirstUse::prepare, name).start();
     }
 
     /** Returns what the task returns, or throws what it throws. Blocks until then, also when the caller is interrupted. */
     public static <T> T call(String name, Supplier<T> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        start(name, () -> {
+        Runnable call = () -> {
             try {
                 FirstUse.prepare();
                 result.complete(task.get());
             } catch (RuntimeException | Error e) {
                 result.completeExceptionally(e);
             }
-        });
+        };
+        HostResolver.daemon(call, name).start();
         try {
             return result.join();
         } catch (CompletionException e) {
@@ -47,12 +48,6 @@ public final class ShortLivedThread {
             }
             throw (RuntimeException) e.getCause();
         }
-    }
-
-    private static void start(String name, Runnable task) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.start();
     }
 
     /**
