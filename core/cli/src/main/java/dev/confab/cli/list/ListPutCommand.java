@@ -10,7 +10,7 @@ import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.rollout.RolloutOptions;
 import dev.confab.cli.sealing.SealedOption;
-import dev.confab.cli.write.WriteCommand;
+import dev.confab.cli.write.NamespaceWriteCommand;
 import dev.confab.format.ConfigFile;
 import dev.confab.format.FormatLimits;
 import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
@@ -48,10 +48,7 @@ import picocli.CommandLine.Parameters;
             "  confab list put prod/acme/orders hosts a.example b.example --for 30m",
             "  confab list put prod/acme/gateway routes --file gateway.yml --steps 1,50%%"
         })
-final class ListPutCommand extends WriteCommand {
-
-    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
-    private String namespace = "";
+final class ListPutCommand extends NamespaceWriteCommand {
 
     @Parameters(index = "1", paramLabel = "NAME", description = "The list's key, such as hosts.")
     private String name = "";
@@ -135,7 +132,7 @@ final class ListPutCommand extends WriteCommand {
                 value == null)));
         ApiRequest write =
                 request("POST", "transactions").withBody(new TransactionBody(List.of(), body, false, time, order));
-        return report(cluster, cluster.write(write, List.of(namespace)));
+        return write(cluster, write);
     }
 
     /** Returns the order to send with the write. For a temporary, scheduled or gradual one it stores the places of new keys instead. */

@@ -5,8 +5,7 @@ import dev.confab.cli.Report;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.write.Approval;
-import dev.confab.cli.write.WriteCommand;
-import java.util.List;
+import dev.confab.cli.write.NamespaceWriteCommand;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,10 +16,7 @@ import picocli.CommandLine.Parameters;
         name = "remove",
         description = "Removes a list, or one item of it without leaving a gap.",
         footer = {"", "Example:", "  confab list remove prod/acme/orders hosts --item 0"})
-final class ListRemoveCommand extends WriteCommand {
-
-    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
-    private String namespace = "";
+final class ListRemoveCommand extends NamespaceWriteCommand {
 
     @Parameters(index = "1", paramLabel = "NAME", description = "The list's key, such as hosts.")
     private String name = "";
@@ -46,16 +42,15 @@ final class ListRemoveCommand extends WriteCommand {
     protected Report run(ClusterClient cluster) {
         cluster.requireList(namespace, name);
         if (item != null) {
-            ApiRequest write = request("POST", "renumberings", namespace)
-                    .withText("name", name)
-                    .with("without", item);
-            return report(cluster, cluster.write(write, List.of(namespace)));
+            ApiRequest write =
+                    inNamespace("POST", "renumberings").withText("name", name).with("without", item);
+            return write(cluster, write);
         }
-        ApiRequest write = request("DELETE", "lists", namespace).withText("name", name);
+        ApiRequest write = inNamespace("DELETE", "lists").withText("name", name);
         if (effectiveAt == null) {
             return report(cluster, approval.write(cluster, program(), namespace, write));
         }
         String time = PastMoment.instant(effectiveAt).toString();
-        return report(cluster, cluster.write(write.withText("effectiveAt", time), List.of(namespace)));
+        return write(cluster, write.withText("effectiveAt", time));
     }
 }

@@ -1,10 +1,8 @@
 package dev.confab.cli.list;
 
 import dev.confab.cli.Report;
-import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
-import dev.confab.cli.write.WriteCommand;
-import java.util.List;
+import dev.confab.cli.write.NamespaceWriteCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -12,10 +10,7 @@ import picocli.CommandLine.Parameters;
         name = "renumber",
         description = "Closes the gaps of a list.",
         footer = {"", "Example:", "  confab list renumber prod/acme/orders hosts"})
-final class ListRenumberCommand extends WriteCommand {
-
-    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
-    private String namespace = "";
+final class ListRenumberCommand extends NamespaceWriteCommand {
 
     @Parameters(index = "1", paramLabel = "NAME", description = "The list's key, such as hosts.")
     private String name = "";
@@ -23,7 +18,6 @@ final class ListRenumberCommand extends WriteCommand {
     @Override
     protected Report run(ClusterClient cluster) {
         cluster.requireList(namespace, name);
-        ApiRequest write = request("POST", "renumberings", namespace).withText("name", name);
-        return report(cluster, cluster.write(write, List.of(namespace)));
+        return write(cluster, inNamespace("POST", "renumberings").withText("name", name));
     }
 }

@@ -7,7 +7,7 @@ import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.sealing.SealedOption;
 import dev.confab.cli.write.DryRunReport;
-import dev.confab.cli.write.WriteCommand;
+import dev.confab.cli.write.NamespaceWriteCommand;
 import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
 import dev.confab.internal.api.message.RolloutMessages.StartedRollout;
 import java.util.List;
@@ -28,10 +28,7 @@ import picocli.CommandLine.Parameters;
             "  confab rollout start prod/acme/orders http.timeout=300ms --steps 1,10%%,50%% --observe 5m",
             "  confab rollout start prod/acme/orders login.new=true --requests --label tier=beta --steps 100%% --paused"
         })
-public final class RolloutStartCommand extends WriteCommand {
-
-    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
-    private String namespace = "";
+public final class RolloutStartCommand extends NamespaceWriteCommand {
 
     @Parameters(index = "1..*", arity = "0..*", paramLabel = "KEY=VALUE", description = "The keys to set.")
     private List<String> values = List.of();

@@ -23,10 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Imports a properties, YAML or JSON file as one change. Shows the difference first.",
         footer = {"", "Example:", "  confab import prod/acme/orders application.yml --profile prod --dry-run"})
-public final class ImportCommand extends WriteCommand {
-
-    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
-    private String namespace = "";
+public final class ImportCommand extends NamespaceWriteCommand {
 
     @Parameters(index = "1", paramLabel = "FILE", description = "- for standard input, with --format.")
     private Path file = Path.of("");
@@ -63,7 +60,7 @@ public final class ImportCommand extends WriteCommand {
         SealedOption.warnOfSealedTexts(program(), cluster, namespace, values);
         warnOfTemporaryValues(cluster, values);
         ClusterClient.Outgoing outgoing = cluster.sealIfNeeded(namespace, values, isReplacing);
-        ApiRequest write = request(isReplacing ? "PUT" : "PATCH", "namespaces", namespace)
+        ApiRequest write = inNamespace(isReplacing ? "PUT" : "PATCH", "namespaces")
                 .withBody(new ImportBody(outgoing.checked(isDryRun)));
         if (isDryRun) {
             return DryRunReport.of(cluster.dryRun(write), outgoing.refusal());

@@ -6,7 +6,6 @@ import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.internal.api.message.HistoryMessages.LabelsView;
 import dev.confab.internal.json.Json;
-import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -16,10 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Names a revision of a namespace, for diff and rollback. Without LABEL, lists the labels.",
         footer = {"", "Example:", "  confab label prod/acme/orders release-2026-12"})
-public final class LabelCommand extends WriteCommand {
-
-    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
-    private String namespace = "";
+public final class LabelCommand extends NamespaceWriteCommand {
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "LABEL", description = "Such as release-7.")
     private @Nullable String label;
@@ -43,16 +39,12 @@ public final class LabelCommand extends WriteCommand {
         if (label == null) {
             return list(cluster);
         }
-        ApiRequest write =
-                request(isRemoving ? "DELETE" : "PUT", "labels", namespace).withText("label", label);
+        ApiRequest write = inNamespace(isRemoving ? "DELETE" : "PUT", "labels").withText("label", label);
         if (!isRemoving && revision != null) {
             cluster.awaitHistory();
         }
-        return report(
-                cluster,
-                cluster.write(
-                        isRemoving ? write : write.with("revision", revision).with("move", isMoving),
-                        List.of(namespace)));
+        return write(
+                cluster, isRemoving ? write : write.with("revision", revision).with("move", isMoving));
     }
 
     private Report list(ClusterClient cluster) {

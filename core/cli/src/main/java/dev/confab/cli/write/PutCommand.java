@@ -39,10 +39,7 @@ import picocli.CommandLine.Parameters;
             "  confab put prod/acme/orders checkout.limit 0 --for 30m",
             "  confab put prod/acme/orders banner --file banner.txt"
         })
-public final class PutCommand extends WriteCommand {
-
-    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
-    private String namespace = "";
+public final class PutCommand extends NamespaceWriteCommand {
 
     @Parameters(index = "1", paramLabel = "KEY", description = "Such as checkout.timeout.")
     private String key = "";
@@ -112,9 +109,7 @@ public final class PutCommand extends WriteCommand {
                         Optional.ofNullable(effectiveAt)
                                 .map(PastMoment::instant)
                                 .map(Instant::toString)));
-        return effectiveAt == null
-                ? report(cluster, cluster.write(write, List.of(namespace)))
-                : schedule(cluster, write);
+        return effectiveAt == null ? write(cluster, write) : schedule(cluster, write);
     }
 
     private Report schedule(ClusterClient cluster, ApiRequest write) {

@@ -14,10 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Removes keys, all or none; asks if there are several.",
         footer = {"", "Example:", "  confab remove prod/acme/orders checkout.old --because OPS-77"})
-public final class RemoveCommand extends WriteCommand {
-
-    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
-    private String namespace = "";
+public final class RemoveCommand extends NamespaceWriteCommand {
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY", description = "Such as checkout.timeout.")
     private List<String> keys = List.of();

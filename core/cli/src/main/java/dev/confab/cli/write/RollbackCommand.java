@@ -18,10 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Returns a namespace, or some of its keys, to an earlier state, as one new change.",
         footer = {"", "Example:", "  confab rollback prod/acme/orders --to \"30m ago\" --preview"})
-public final class RollbackCommand extends WriteCommand {
-
-    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
-    private String namespace = "";
+public final class RollbackCommand extends NamespaceWriteCommand {
 
     @Parameters(index = "1..*", arity = "0..*", paramLabel = "KEY", description = "These keys only.")
     private List<String> keys = List.of();
@@ -54,7 +51,7 @@ public final class RollbackCommand extends WriteCommand {
         lists.forEach(list -> cluster.requireList(namespace, list));
         List<String> named = Stream.concat(keys.stream(), lists.stream().map(ClientLists::whole))
                 .toList();
-        ApiRequest write = request("POST", "rollbacks", namespace)
+        ApiRequest write = inNamespace("POST", "rollbacks")
                 .withBody(new RollbackBody(to, named.isEmpty() ? Optional.empty() : Optional.of(named), isWithRules));
         return isPreview
                 ? DryRunReport.of(cluster.dryRun(write))

@@ -22,10 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Changes rules of a schema as one commit, after it showed the difference. Used once. */
-abstract class SchemaChangeCommand extends WriteCommand {
-
-    @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
-    private String namespace = "";
+abstract class SchemaChangeCommand extends NamespaceWriteCommand {
 
     @Option(names = "--dry-run", description = "Show what would change, and why it would be refused; write nothing.")
     private boolean isDryRun;
@@ -64,10 +61,10 @@ abstract class SchemaChangeCommand extends WriteCommand {
             if (rules.isEmpty()) {
                 throw new RefusedException(name + " has no rule; nothing was written");
             }
-            Map<String, String> stored = cluster.schema(super.namespace).rules();
+            Map<String, String> stored = cluster.schema(namespace).rules();
             return change(
                     cluster,
-                    request(isReplacing ? "PUT" : "PATCH", "schemas", super.namespace)
+                    inNamespace(isReplacing ? "PUT" : "PATCH", "schemas")
                             .with("force", isForced)
                             .withBody(new RulesBody(
                                     new TreeMap<String, @Nullable String>(SchemaFile.texts(rules, stored)))));
@@ -87,7 +84,7 @@ abstract class SchemaChangeCommand extends WriteCommand {
         protected Report run(ClusterClient cluster) {
             Map<String, @Nullable String> removals = new TreeMap<>();
             targets.forEach(target -> removals.put(target, null));
-            return change(cluster, request("PATCH", "schemas", super.namespace).withBody(new RulesBody(removals)));
+            return change(cluster, inNamespace("PATCH", "schemas").withBody(new RulesBody(removals)));
         }
     }
 

@@ -23,11 +23,6 @@ public abstract class WriteCommand extends ClusterCommand {
         return writeOptions.addTo(ApiRequest.of(method, operation));
     }
 
-    /** As the other, for an operation on one namespace. */
-    protected final ApiRequest request(String method, String operation, String namespace) {
-        return writeOptions.addTo(ApiRequest.inNamespace(method, operation, namespace));
-    }
-
     /** Reports a write; with {@code --wait}, also what the nodes made of it. */
     protected final Report report(ClusterClient cluster, Written written) {
         return wait.report(cluster, program(), written);
