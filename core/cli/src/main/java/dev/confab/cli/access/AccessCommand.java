@@ -32,7 +32,7 @@ public final class AccessCommand extends PermissionCommand {
 
     @Override
     protected Report run(ClusterClient cluster) {
-        GrantScope.warnIfUnknown(cluster, program(), path);
+        GrantScope.warnIfUnknown(cluster, path);
         AccessView access = cluster.access();
         AccessMode mode = access.mode();
         List<Grant> grants = access.grants().stream()

@@ -1,7 +1,6 @@
 package dev.confab.cli.access;
 
 import dev.confab.access.ExactRead;
-import dev.confab.cli.ConfabCommand;
 import dev.confab.cli.Report;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.internal.api.message.AccessMessages.PermissionView;
@@ -41,8 +40,8 @@ final class AccessExplainCommand extends PermissionCommand {
     @Override
     protected Report run(ClusterClient cluster) {
         PermissionView permission = cluster.permission(principal, scope.of(arguments));
-        GrantScope.warnIfUnknown(cluster, program(), permission.namespace());
-        warnIfVotersAreUnknown(cluster, program(), principal);
+        GrantScope.warnIfUnknown(cluster, permission.namespace());
+        warnIfVotersAreUnknown(cluster, principal);
         String groups = principal.replaceFirst("^user([^:]*:).*", "group$1");
         List<ExactRead> exactReads = cluster.access().exactReads().stream()
                 .filter(read -> read.namespace().equals(permission.namespace()))
@@ -59,12 +58,13 @@ final class AccessExplainCommand extends PermissionCommand {
                         .with("mode", GrantTexts.name(permission.mode())));
     }
 
-    static void warnIfVotersAreUnknown(ClusterClient cluster, ConfabCommand program, String principal) {
+    static void warnIfVotersAreUnknown(ClusterClient cluster, String principal) {
         if (principal.startsWith("cert:")
                 && cluster.member().isPresent()
-                && program.settings().voters().isEmpty()) {
-            program.warn("without --tls-voters it is unknown whether " + principal
-                    + " is a voter's certificate, which administers everything");
+                && cluster.program().settings().voters().isEmpty()) {
+            cluster.program()
+                    .warn("without --tls-voters it is unknown whether " + principal
+                            + " is a voter's certificate, which administers everything");
         }
     }
 }

@@ -73,7 +73,7 @@ final class AccessGrantCommand extends PermissionCommand {
                         .with("right", right)
                         .with("exact", isExact)),
                 WriteView.class);
-        GrantScope.warnIfUnknown(cluster, program(), namespace);
+        GrantScope.warnIfUnknown(cluster, namespace);
         Optional<Right> before = Optional.empty();
         for (Grant grant : covering) {
             boolean isReplaced = !isExact && grant.namespace().equals(namespace);

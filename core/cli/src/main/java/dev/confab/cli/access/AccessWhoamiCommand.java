@@ -51,7 +51,7 @@ final class AccessWhoamiCommand extends ClusterCommand {
             throw new RefusedException("the leader cannot tell who you are: that needs TLS");
         }
         String principal = principals.get(0);
-        AccessExplainCommand.warnIfVotersAreUnknown(cluster, program(), principal);
+        AccessExplainCommand.warnIfVotersAreUnknown(cluster, principal);
         boolean isVoter = cluster.member().isPresent()
                 && cluster.permission(principal, Grant.EVERYTHING).voter();
         List<Grant> grants = caller.grants();

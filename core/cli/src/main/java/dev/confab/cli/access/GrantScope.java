@@ -1,7 +1,6 @@
 package dev.confab.cli.access;
 
 import dev.confab.access.Grant;
-import dev.confab.cli.ConfabCommand;
 import dev.confab.cli.client.ClusterClient;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -27,10 +26,11 @@ public final class GrantScope {
         return scope.equals(Grant.EVERYTHING) || (namespace + "/").startsWith(scope + "/");
     }
 
-    static void warnIfUnknown(ClusterClient cluster, ConfabCommand program, String scope) {
+    static void warnIfUnknown(ClusterClient cluster, String scope) {
         if (!scope.equals(Grant.EVERYTHING) && cluster.countNamespaces(scope) == 0) {
-            program.warn(
-                    "no namespace at or below " + scope + " has had a key so far (confab get lists the namespaces)");
+            cluster.program()
+                    .warn("no namespace at or below " + scope
+                            + " has had a key so far (confab get lists the namespaces)");
         }
     }
 }

@@ -57,9 +57,7 @@ public final class LimitsCommand extends PermissionCommand {
                     .with("max", ByteSize.parse(max).bytes());
             Report report = Report.of(cluster.send(writeOptions.addTo(write), WriteView.class));
             return report.with(
-                    "",
-                    Json.object(
-                            "warnings", QuotaCommand.list(cluster, program()).warnings()));
+                    "", Json.object("warnings", QuotaCommand.list(cluster).warnings()));
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.confab.cli.access;
 
 import dev.confab.access.Grant;
-import dev.confab.cli.ConfabCommand;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.cli.Table;
@@ -28,7 +27,7 @@ public final class QuotaCommand extends PermissionCommand {
 
     @Override
     protected Report run(ClusterClient cluster) {
-        QuotaList list = list(cluster, program());
+        QuotaList list = list(cluster);
         Table table = new Table("PREFIX", "BOUND", "USED", "MAX");
         list.quotas()
                 .forEach(quota -> quota.max()
@@ -41,9 +40,9 @@ public final class QuotaCommand extends PermissionCommand {
     }
 
     /** Warns if they promise more than the cluster has. */
-    static QuotaList list(ClusterClient cluster, ConfabCommand program) {
+    static QuotaList list(ClusterClient cluster) {
         QuotaList list = cluster.send(ApiRequest.get("quotas"), QuotaList.class);
-        list.warnings().forEach(program::warn);
+        list.warnings().forEach(cluster.program()::warn);
         return list;
     }
 
@@ -86,8 +85,7 @@ public final class QuotaCommand extends PermissionCommand {
             Map<String, Long> max = new LinkedHashMap<>();
             bounds.forEach((name, text) -> max.put(name, ByteSize.parse(text).bytes()));
             Report report = change(cluster, writeOptions.addTo(set(prefix, max)));
-            return report.with(
-                    "", Json.object("warnings", list(cluster, program()).warnings()));
+            return report.with("", Json.object("warnings", list(cluster).warnings()));
         }
     }
 

@@ -110,7 +110,7 @@ final class TenantAddCommand extends PermissionCommand {
                                 "steps",
                                 steps.keySet(),
                                 "warnings",
-                                QuotaCommand.list(cluster, program()).warnings()))
+                                QuotaCommand.list(cluster).warnings()))
                 .withNoticesOf(last);
     }
 

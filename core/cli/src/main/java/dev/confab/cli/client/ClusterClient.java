@@ -77,6 +77,11 @@ public final class ClusterClient implements ClusterReader {
         this.program = program;
     }
 
+    /** The program whose command uses this client. */
+    public ConfabCommand program() {
+        return program;
+    }
+
     /** The command's own node; empty if it goes through a URL. */
     public Optional<MemberEndpoint> member() {
         return endpoint instanceof MemberEndpoint member ? Optional.of(member) : Optional.empty();

@@ -193,7 +193,7 @@ public final class PlanCommand extends ClusterCommand {
             Map<String, String> changed = new TreeMap<>(files.values().getOrDefault(namespace, Map.of()));
             changed.keySet().retainAll(plan.values(namespace).keySet());
             if (cluster.sealKey(namespace).isEmpty()) {
-                SealedOption.warnOfSealedTexts(program(), cluster, namespace, changed);
+                SealedOption.warnOfSealedTexts(cluster, namespace, changed);
             } else if (!changed.isEmpty() && files.rules().containsKey(namespace)) {
                 program()
                         .warn("the values of " + namespace

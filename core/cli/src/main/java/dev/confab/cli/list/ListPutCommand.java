@@ -111,7 +111,7 @@ final class ListPutCommand extends NamespaceWriteCommand {
         WindowsArguments.warn(program(), items, "--file");
         Map<String, String> values = file == null ? new TreeMap<>(ClientLists.flattened(name, items)) : read(file);
         values.replaceAll((key, value) -> isEscaping ? ValueSyntax.escape(value) : value);
-        SealedOption.warnOfSealedTexts(program(), cluster, namespace, values);
+        SealedOption.warnOfSealedTexts(cluster, namespace, values);
         Map<String, @Nullable String> changes =
                 new TreeMap<>(cluster.sealIfNeeded(namespace, values, false).checked(false));
         changes.put(ClientLists.whole(name), null);

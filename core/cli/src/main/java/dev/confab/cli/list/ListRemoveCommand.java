@@ -48,7 +48,7 @@ final class ListRemoveCommand extends NamespaceWriteCommand {
         }
         ApiRequest write = inNamespace("DELETE", "lists").withText("name", name);
         if (effectiveAt == null) {
-            return report(cluster, approval.write(cluster, program(), namespace, write));
+            return report(cluster, approval.write(cluster, namespace, write));
         }
         String time = PastMoment.instant(effectiveAt).toString();
         return write(cluster, write.withText("effectiveAt", time));

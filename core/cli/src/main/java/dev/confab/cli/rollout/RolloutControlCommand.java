@@ -3,7 +3,6 @@ package dev.confab.cli.rollout;
 import dev.confab.cli.Report;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
-import dev.confab.cli.write.WaitOption;
 import dev.confab.cli.write.WriteCommand;
 import dev.confab.cli.write.Written;
 import dev.confab.internal.api.message.RolloutMessages.RolloutView;
@@ -32,8 +31,7 @@ abstract class RolloutControlCommand extends WriteCommand {
         // The text is printed before the wait, which may end in an abort.
         List<String> awaited = program().isJson() ? List.of() : List.of(id);
         Report report = step > 0 && rollout.phase() != RolloutPhase.PROMOTED
-                ? wait.reportStep(
-                        cluster, program(), written.reportWithout(awaited), new WaitOption.AwaitedStep(id, step))
+                ? wait.reportStep(cluster, written.reportWithout(awaited), id, step)
                 : report(cluster, written);
         RolloutView latest = wait.isGiven() ? cluster.rollout(id) : rollout;
         String summary = latest.summary();

@@ -64,7 +64,7 @@ public final class RolloutStartCommand extends NamespaceWriteCommand {
         for (String value : values) {
             Map.Entry<String, String> pair =
                     RolloutOptions.pair(value, "an argument without it; quote a value with blanks");
-            SealedOption.warnOfSealedTexts(program(), cluster, namespace, Map.ofEntries(pair));
+            SealedOption.warnOfSealedTexts(cluster, namespace, Map.ofEntries(pair));
             changes.put(pair.getKey(), pair.getValue());
         }
         removed.forEach(key -> changes.put(key, null));

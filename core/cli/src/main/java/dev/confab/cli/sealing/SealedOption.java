@@ -1,6 +1,5 @@
 package dev.confab.cli.sealing;
 
-import dev.confab.cli.ConfabCommand;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.internal.api.plan.SealedTexts;
@@ -26,8 +25,7 @@ public final class SealedOption {
         }
     }
 
-    public static void warnOfSealedTexts(
-            ConfabCommand program, ClusterClient cluster, String namespace, Map<String, String> values) {
+    public static void warnOfSealedTexts(ClusterClient cluster, String namespace, Map<String, String> values) {
         List<String> keys = values.entrySet().stream()
                 .filter(entry -> PublicSealKey.idOf(entry.getValue()).isPresent())
                 .map(Map.Entry::getKey)
@@ -36,10 +34,12 @@ public final class SealedOption {
             return;
         }
         if (cluster.sealKey(namespace).isEmpty()) {
-            program.warn(namespace + " is under no sealed prefix, so applications get the sealed text of " + keys.get(0)
-                    + (keys.size() > 1 ? " and " + (keys.size() - 1) + " more" : "") + " without decryption");
+            cluster.program()
+                    .warn(namespace + " is under no sealed prefix, so applications get the sealed text of "
+                            + keys.get(0) + (keys.size() > 1 ? " and " + (keys.size() - 1) + " more" : "")
+                            + " without decryption");
         } else {
-            new SealedTexts(cluster).moved(Map.of(namespace, values)).forEach(program::warn);
+            new SealedTexts(cluster).moved(Map.of(namespace, values)).forEach(cluster.program()::warn);
         }
     }
 }

@@ -42,13 +42,14 @@ public final class Approval {
      * @return a conflict if it would now do something else than was approved
      * @throws RefusedException if it is not approved
      */
-    public Written write(ClusterClient cluster, ConfabCommand program, String namespace, ApiRequest write) {
+    public Written write(ClusterClient cluster, String namespace, ApiRequest write) {
+        ConfabCommand program = cluster.program();
         for (int attempt = 1; ; attempt++) {
             Preview preview = Preview.of(cluster, write);
             if (isAsked(program, preview.differences())) {
                 show(program, preview);
                 cluster.sync();
-                return writeApproved(cluster, program, List.of(namespace), write, preview);
+                return writeApproved(cluster, List.of(namespace), write, preview);
             }
             // Nobody is asked, so the difference is shown once it is known to be the one that was written.
             boolean isForced = attempt == ATTEMPTS_MAX && (isGiven || isLimitedToNamedKeys);
@@ -70,7 +71,7 @@ public final class Approval {
 
     /** A change of another key does not void the answer, as long as the write still does the same. */
     private static Written writeApproved(
-            ClusterClient cluster, ConfabCommand program, List<String> namespaces, ApiRequest write, Preview approved) {
+            ClusterClient cluster, List<String> namespaces, ApiRequest write, Preview approved) {
         for (int attempt = 1; ; attempt++) {
             Preview preview = Preview.of(cluster, write);
             if (!preview.hasEffectOf(approved)) {
@@ -81,7 +82,7 @@ public final class Approval {
                 return written;
             }
             if (attempt == ATTEMPTS_MAX) {
-                program.warn(TOO_BUSY);
+                cluster.program().warn(TOO_BUSY);
                 return written;
             }
         }

@@ -57,7 +57,7 @@ public final class ImportCommand extends NamespaceWriteCommand {
     protected Report run(ClusterClient cluster) {
         sealed.check(cluster, namespace);
         Map<String, String> values = read();
-        SealedOption.warnOfSealedTexts(program(), cluster, namespace, values);
+        SealedOption.warnOfSealedTexts(cluster, namespace, values);
         warnOfTemporaryValues(cluster, values);
         ClusterClient.Outgoing outgoing = cluster.sealIfNeeded(namespace, values, isReplacing);
         ApiRequest write = inNamespace(isReplacing ? "PUT" : "PATCH", "namespaces")
@@ -68,7 +68,7 @@ public final class ImportCommand extends NamespaceWriteCommand {
         if (!isReplacing) {
             approval.limitToNamedKeys();
         }
-        return report(cluster, approval.write(cluster, program(), namespace, write));
+        return report(cluster, approval.write(cluster, namespace, write));
     }
 
     /** What takes the place of all must not be empty: the file may have been cut off. */

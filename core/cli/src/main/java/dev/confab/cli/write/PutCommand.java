@@ -90,7 +90,7 @@ public final class PutCommand extends NamespaceWriteCommand {
         sealed.check(cluster, namespace);
         String typed = text(cluster);
         Map<String, String> values = Map.of(key, isEscaping ? ValueSyntax.escape(typed) : typed);
-        SealedOption.warnOfSealedTexts(program(), cluster, namespace, values);
+        SealedOption.warnOfSealedTexts(cluster, namespace, values);
         Optional<String> text = Optional.ofNullable(
                 cluster.sealIfNeeded(namespace, values, false).checked(false).get(key));
         ApiRequest write = request("POST", "transactions")

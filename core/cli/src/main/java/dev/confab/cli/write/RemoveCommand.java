@@ -30,6 +30,6 @@ public final class RemoveCommand extends NamespaceWriteCommand {
                 .toList();
         ApiRequest write = request("POST", "transactions")
                 .withBody(new TransactionBody(List.of(), changes, true, Optional.empty()));
-        return report(cluster, approval.write(cluster, program(), namespace, write));
+        return report(cluster, approval.write(cluster, namespace, write));
     }
 }

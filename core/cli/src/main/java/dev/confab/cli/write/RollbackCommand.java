@@ -55,6 +55,6 @@ public final class RollbackCommand extends NamespaceWriteCommand {
                 .withBody(new RollbackBody(to, named.isEmpty() ? Optional.empty() : Optional.of(named), isWithRules));
         return isPreview
                 ? DryRunReport.of(cluster.dryRun(write))
-                : report(cluster, approval.write(cluster, program(), namespace, write));
+                : report(cluster, approval.write(cluster, namespace, write));
     }
 }

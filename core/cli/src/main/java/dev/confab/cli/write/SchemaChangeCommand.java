@@ -93,7 +93,7 @@ abstract class SchemaChangeCommand extends NamespaceWriteCommand {
             DryRunView dryRun = cluster.dryRun(write);
             return withBreaches(DryRunReport.of(dryRun), dryRun.breaches());
         }
-        Written written = approval.write(cluster, program(), namespace, write);
+        Written written = approval.write(cluster, namespace, write);
         return withBreaches(report(cluster, written), written.answer().breaches());
     }
 

@@ -76,30 +76,26 @@ public final class WaitOption {
         return atMost == null && failsOnVanished ? new BoundedTime().convert(DEFAULT) : atMost;
     }
 
-    /** A step of the rollout with that id. */
-    public record AwaitedStep(String id, long step) {}
-
     /** Reports a write; with {@code --wait}, also what the nodes made of it. */
-    Report report(ClusterClient cluster, ConfabCommand program, Written written) {
+    Report report(ClusterClient cluster, Written written) {
         Duration time = time();
         return time == null || written.answer().setBy().isEmpty()
                 ? written.report()
                 : after(
-                        program,
+                        cluster.program(),
                         written.report(),
                         rest -> AdoptionReport.await(cluster, written, time).after(rest, failsOnVanished));
     }
 
     /** Reports a write that asked for that step of a rollout; with {@code --wait}, also what its nodes made of the candidates. */
-    public Report reportStep(ClusterClient cluster, ConfabCommand program, Report report, AwaitedStep awaited) {
+    public Report reportStep(ClusterClient cluster, Report report, String id, long step) {
         Duration time = time();
         return time == null
                 ? report
                 : after(
-                        program,
+                        cluster.program(),
                         report,
-                        rest -> StepReport.await(cluster, awaited.id(), awaited.step(), time)
-                                .after(rest));
+                        rest -> StepReport.await(cluster, id, step, time).after(rest));
     }
 
     /** Whoever interrupts the wait, or loses the node during it, must know that it is written. */

@@ -25,7 +25,7 @@ public abstract class WriteCommand extends ClusterCommand {
 
     /** Reports a write; with {@code --wait}, also what the nodes made of it. */
     protected final Report report(ClusterClient cluster, Written written) {
-        return wait.report(cluster, program(), written);
+        return wait.report(cluster, written);
     }
 
     protected final Report startRollout(ClusterClient cluster, ApiRequest start) {
@@ -39,10 +39,6 @@ public abstract class WriteCommand extends ClusterCommand {
         answer.plan().stream()
                 .filter(line -> !program.isJson() || line.startsWith("warning: "))
                 .forEach(line -> program.complain(Escapes.line(line)));
-        return wait.reportStep(
-                cluster,
-                program,
-                Report.done(id + "\n", Json.object("id", id, "plan", answer.plan())),
-                new WaitOption.AwaitedStep(id, 1));
+        return wait.reportStep(cluster, Report.done(id + "\n", Json.object("id", id, "plan", answer.plan())), id, 1);
     }
 }
