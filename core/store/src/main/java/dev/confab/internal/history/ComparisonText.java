@@ -50,12 +50,14 @@ public record ComparisonText(Comparison comparison, Predicate<String> isSecret) 
         return lines.toString();
     }
 
-    private @Nullable String before(String key) {
+    /** The value of the key before, as it may be shown; null if the key was added. */
+    public @Nullable String before(String key) {
         Comparison.Values both = comparison.changed().get(key);
         return shown(key, both == null ? comparison.removed().get(key) : both.before());
     }
 
-    private @Nullable String after(String key) {
+    /** The value of the key after, as it may be shown; null if the key was removed. */
+    public @Nullable String after(String key) {
         Comparison.Values both = comparison.changed().get(key);
         return shown(key, both == null ? comparison.added().get(key) : both.after());
     }
