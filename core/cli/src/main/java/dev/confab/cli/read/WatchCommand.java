@@ -6,6 +6,7 @@ import dev.confab.cli.Report;
 import dev.confab.cli.Secrets;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
+import dev.confab.history.Comparison;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.EventPage;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -127,12 +127,9 @@ public final class WatchCommand extends ClusterCommand {
     }
 
     private List<ChangeView> differences(Map<String, String> now) {
-        return Stream.concat(values.keySet().stream(), now.keySet().stream())
-                .distinct()
-                .sorted()
+        return Comparison.of("", values, "", now).keys().stream()
                 .map(name ->
                         new ChangeView(name, Optional.ofNullable(values.get(name)), Optional.ofNullable(now.get(name))))
-                .filter(step -> !step.before().equals(step.after()))
                 .toList();
     }
 

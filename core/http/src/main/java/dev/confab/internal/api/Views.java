@@ -4,6 +4,7 @@ import dev.confab.history.Comparison;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
 import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
+import dev.confab.internal.history.ComparisonText;
 import dev.confab.internal.history.NamespaceContent;
 import dev.confab.internal.state.State;
 import dev.confab.rollout.RolloutStatus;
@@ -22,12 +23,10 @@ final class Views {
      */
     static DifferenceView difference(State state, String namespace, Comparison comparison, boolean isSealed) {
         List<ChangeView> changes = new ArrayList<>();
+        ComparisonText sides = new ComparisonText(comparison, key -> false);
         for (String key : comparison.keys()) {
-            Comparison.Values both = comparison.changed().get(key);
-            Optional<String> before =
-                    Optional.ofNullable(both == null ? comparison.removed().get(key) : both.before());
-            Optional<String> after =
-                    Optional.ofNullable(both == null ? comparison.added().get(key) : both.after());
+            Optional<String> before = Optional.ofNullable(sides.before(key));
+            Optional<String> after = Optional.ofNullable(sides.after(key));
             if (comparison.isSealed()) {
                 before = before.map(opened ->
                         Objects.requireNonNullElse(state.namespace(namespace).value(key), ""));

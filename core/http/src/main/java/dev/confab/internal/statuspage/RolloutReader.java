@@ -8,7 +8,6 @@ import dev.confab.rollout.RolloutStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Picks what the page shows of rollouts. */
 final class RolloutReader {
@@ -50,16 +49,8 @@ final class RolloutReader {
     }
 
     private static AuditChange change(String namespace, Comparison changes, String key) {
-        Comparison.Values both = changes.changed().get(key);
+        ComparisonText sides = new ComparisonText(changes, any -> false);
         return new AuditChange(
-                "value",
-                namespace,
-                key,
-                shown(changes, both == null ? changes.removed().get(key) : both.before()),
-                shown(changes, both == null ? changes.added().get(key) : both.after()));
-    }
-
-    private static Optional<String> shown(Comparison changes, @Nullable String value) {
-        return Optional.ofNullable(value).map(text -> changes.isSealed() ? ComparisonText.SEALED : text);
+                "value", namespace, key, Optional.ofNullable(sides.before(key)), Optional.ofNullable(sides.after(key)));
     }
 }
