@@ -53,23 +53,23 @@ public record Status(
         Optional<String> problem,
         int rules) {
 
-    private static final Attachments<Status, Protection> PROTECTION = new Attachments<>(new Protection("", List.of()));
+    private static final Attachments<Status, Details> DETAILS =
+            new Attachments<>(new Details("", List.of(), false, Placement.UNKNOWN));
 
-    private static final Attachments<Status, Boolean> FAILED = new Attachments<>(false);
-    private static final Attachments<Status, Placement> PLACEMENT = new Attachments<>(Placement.UNKNOWN);
+    private record Details(String certificate, List<String> unprotected, boolean hasFailed, Placement placement) {
 
-    private record Protection(String certificate, List<String> unprotected) {
-
-        static Protection of(Node node) {
+        static Details of(Node node, boolean hasFailed) {
             NodeHealth health = node.nodeHealth();
             Stream<PeerId> self =
                     health.isUnprotected() ? Stream.of(node.cluster().self().id()) : Stream.empty();
             Stream<PeerId> peers = health.connectedPeers().all().stream()
                     .filter(peer -> !peer.wantsSignatures())
                     .map(Hello::node);
-            return new Protection(
+            return new Details(
                     health.certificates().map(own -> own.current().name()).orElse(""),
-                    Stream.concat(self, peers).map(PeerId::name).sorted().toList());
+                    Stream.concat(self, peers).map(PeerId::name).sorted().toList(),
+                    hasFailed,
+                    node.cluster().placement());
         }
     }
 
@@ -118,7 +118,7 @@ public record Status(
 
     /** The name of this node's certificate; absent without TLS, or if it has no name. No part of this record's equality. */
     public Optional<String> certificate() {
-        return Optional.of(PROTECTION.of(this).certificate()).filter(name -> !name.isEmpty());
+        return Optional.of(DETAILS.of(this).certificate()).filter(name -> !name.isEmpty());
     }
 
     /**
@@ -126,7 +126,7 @@ public record Status(
      * node and those it has a connection with, and is empty without TLS. No part of this record's equality.
      */
     public List<String> unprotected() {
-        return PROTECTION.of(this).unprotected();
+        return DETAILS.of(this).unprotected();
     }
 
     /**
@@ -134,7 +134,7 @@ public record Status(
      * {@link #problem} says why. No part of this record's equality.
      */
     public boolean hasFailed() {
-        return FAILED.of(this);
+        return DETAILS.of(this).hasFailed();
     }
 
     /**
@@ -142,7 +142,7 @@ public record Status(
      * Empty if {@link #voters} is. No part of this record's equality.
      */
     public List<String> survives() {
-        return PLACEMENT.of(this).survivedLevels();
+        return DETAILS.of(this).placement().survivedLevels();
     }
 
     /**
@@ -150,7 +150,7 @@ public record Status(
      * these labels. No part of this record's equality.
      */
     public List<String> fatalLosses() {
-        return PLACEMENT.of(this).fatalLosses();
+        return DETAILS.of(this).placement().fatalLosses();
     }
 
     static Status of(Node node, Freshness freshness) {
@@ -172,7 +172,6 @@ public record Status(
                 node.reads().settings().rejections(),
                 node.problem(),
                 node.cluster().rules());
-        PLACEMENT.attach(status, node.cluster().placement());
-        return PROTECTION.attach(FAILED.attach(status, hasFailed), Protection.of(node));
+        return DETAILS.attach(status, Details.of(node, hasFailed));
     }
 }
