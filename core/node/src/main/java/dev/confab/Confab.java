@@ -120,7 +120,7 @@ public final class Confab implements AutoCloseable {
         this.self = new Author(WriteContext.of(node, writeDeadline));
         this.liveWithin = options.liveWithin();
         this.liveStartWithin = options.liveStartWithin();
-        this.startCheck = new StartCheck(node, liveWithin, liveStartWithin);
+        this.startCheck = new StartCheck(node, liveStartWithin);
         this.frontEnds = frontEnds;
         this.closer = new Closer(options.node(), node.threads(), this::closeParts);
         if (frontEnds != null) {

@@ -10,18 +10,13 @@ import java.time.Duration;
 public final class StartCheck {
 
     private final Node node;
-    private final Duration liveWithin;
     private final Duration liveStartWithin;
     private final long beginNanos;
     private volatile boolean isOver;
 
-    /**
-     * @param liveWithin how old a view may be to count as live
-     * @param liveStartWithin how long a start waits for a live view
-     */
-    public StartCheck(Node node, Duration liveWithin, Duration liveStartWithin) {
+    /** @param liveStartWithin how long a start waits for a live view */
+    public StartCheck(Node node, Duration liveStartWithin) {
         this.node = node;
-        this.liveWithin = liveWithin;
         this.liveStartWithin = liveStartWithin;
         this.beginNanos = node.nanoTime();
     }
@@ -32,7 +27,7 @@ public final class StartCheck {
     }
 
     public boolean isReady() {
-        if (!isOver && node.isReady() && (isLive() || hasWaitedLongEnough())) {
+        if (!isOver && node.isReady() && (node.nodeHealth().isLive() || hasWaitedLongEnough())) {
             isOver = true;
         }
         return isOver && node.reads().beans().isReady();
@@ -40,13 +35,6 @@ public final class StartCheck {
 
     public String waitsFor() {
         return isOver ? "the start of its application" : node.waitsFor();
-    }
-
-    private boolean isLive() {
-        return node.nodeHealth()
-                .viewAge()
-                .filter(age -> age.compareTo(liveWithin) <= 0)
-                .isPresent();
     }
 
     private boolean hasWaitedLongEnough() {

@@ -250,7 +250,8 @@ public final class NodeHealth implements Steppable {
         return own == null ? List.of() : own.voters().votingNodes();
     }
 
-    private boolean isLive() {
+    /** Whether the view is at most {@code liveWithin} old. */
+    public boolean isLive() {
         return viewAge().filter(age -> age.compareTo(options.liveWithin()) <= 0).isPresent();
     }
 
