@@ -124,12 +124,7 @@ final class ListPutCommand extends NamespaceWriteCommand {
             return startRollout(cluster, options.addTo(request("POST", "rollouts"), candidates, steps));
         }
         List<ChangeBody> body = new ArrayList<>();
-        changes.forEach((key, value) -> body.add(new ChangeBody(
-                namespace,
-                key,
-                Optional.ofNullable(value),
-                Optional.ofNullable(value == null ? null : expiresAfter).map(Duration::toString),
-                value == null)));
+        changes.forEach((key, value) -> body.add(ChangeBody.of(namespace, key, value, expiresAfter)));
         ApiRequest write =
                 request("POST", "transactions").withBody(new TransactionBody(List.of(), body, false, time, order));
         return write(cluster, write);

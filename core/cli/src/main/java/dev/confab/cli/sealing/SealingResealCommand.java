@@ -103,13 +103,14 @@ final class SealingResealCommand extends PermissionCommand {
                                 && one.key().equals(key))) {
             return false;
         }
-        Optional<String> sealed = Optional.of(sealTo.seal(namespace, stored.key(), plaintext));
+        String sealed = sealTo.seal(namespace, stored.key(), plaintext);
         ApiRequest write = writeOptions
                 .addTo(ApiRequest.of("POST", "transactions"))
                 .withBody(new TransactionBody(
                         List.of(new ConditionBody(namespace, key, Optional.of(stored.version()), Optional.empty())),
-                        List.of(new ChangeBody(namespace, stored.key(), sealed, Optional.empty(), false)),
+                        List.of(ChangeBody.of(namespace, stored.key(), sealed, null)),
                         false,
+                        Optional.empty(),
                         Optional.empty()));
         return cluster.dryRun(write).abortedRollouts().isEmpty()
                 && !cluster.write(write, List.of(namespace)).isConflict();

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -91,7 +92,7 @@ public final class PutCommand extends NamespaceWriteCommand {
         String typed = text(cluster);
         Map<String, String> values = Map.of(key, isEscaping ? ValueSyntax.escape(typed) : typed);
         SealedOption.warnOfSealedTexts(cluster, namespace, values);
-        Optional<String> text = Optional.ofNullable(
+        String text = Objects.requireNonNull(
                 cluster.sealIfNeeded(namespace, values, false).checked(false).get(key));
         ApiRequest write = request("POST", "transactions")
                 .withBody(new TransactionBody(
@@ -99,16 +100,12 @@ public final class PutCommand extends NamespaceWriteCommand {
                                 ? List.of()
                                 : List.of(new ConditionBody(
                                         namespace, Optional.of(key), Optional.of(version), Optional.empty())),
-                        List.of(new ChangeBody(
-                                namespace,
-                                key,
-                                text,
-                                Optional.ofNullable(expiresAfter).map(Duration::toString),
-                                false)),
+                        List.of(ChangeBody.of(namespace, key, text, expiresAfter)),
                         false,
                         Optional.ofNullable(effectiveAt)
                                 .map(PastMoment::instant)
-                                .map(Instant::toString)));
+                                .map(Instant::toString),
+                        Optional.empty()));
         return effectiveAt == null ? write(cluster, write) : schedule(cluster, write);
     }
 

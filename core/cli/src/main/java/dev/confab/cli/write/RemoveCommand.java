@@ -26,10 +26,10 @@ public final class RemoveCommand extends NamespaceWriteCommand {
     protected Report run(ClusterClient cluster) {
         approval.limitToNamedKeys();
         List<ChangeBody> changes = keys.stream()
-                .map(key -> new ChangeBody(namespace, key, Optional.empty(), Optional.empty(), true))
+                .map(key -> ChangeBody.of(namespace, key, null, null))
                 .toList();
         ApiRequest write = request("POST", "transactions")
-                .withBody(new TransactionBody(List.of(), changes, true, Optional.empty()));
+                .withBody(new TransactionBody(List.of(), changes, true, Optional.empty(), Optional.empty()));
         return report(cluster, approval.write(cluster, namespace, write));
     }
 }

@@ -6,6 +6,7 @@ import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.api.message.ValueMessages.ViolationView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,23 +21,22 @@ public interface WriteMessages {
             List<ChangeBody> changes,
             @Json.Flag boolean onlyIfChanged,
             Optional<String> effectiveAt,
-            Optional<Map<String, List<String>>> order) {
-
-        public TransactionBody(
-                List<ConditionBody> conditions,
-                List<ChangeBody> changes,
-                boolean onlyIfChanged,
-                Optional<String> effectiveAt) {
-            this(conditions, changes, onlyIfChanged, effectiveAt, Optional.empty());
-        }
-    }
+            Optional<Map<String, List<String>>> order) {}
 
     record ChangeBody(
             String namespace,
             String key,
             Optional<String> value,
             Optional<String> expiresAfter,
-            @Json.Flag boolean remove) {}
+            @Json.Flag boolean remove) {
+
+        /** Sets the key, perhaps only for a time; removes it if the value is null. */
+        public static ChangeBody of(String namespace, String key, @Nullable String value, @Nullable Duration time) {
+            Optional<String> expiresAfter =
+                    Optional.ofNullable(value == null ? null : time).map(Duration::toString);
+            return new ChangeBody(namespace, key, Optional.ofNullable(value), expiresAfter, value == null);
+        }
+    }
 
     record ConditionBody(
             String namespace, Optional<String> key, Optional<Long> version, Optional<String> unchangedSince) {}
