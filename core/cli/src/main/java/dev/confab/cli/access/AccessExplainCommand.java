@@ -33,11 +33,6 @@ final class AccessExplainCommand extends PermissionCommand {
     private GrantScope scope = new GrantScope();
 
     @Override
-    protected List<String> namespaces() {
-        return List.of(); // it may have keys only below it
-    }
-
-    @Override
     protected Report run(ClusterClient cluster) {
         PermissionView permission = cluster.permission(principal, scope.of(arguments));
         GrantScope.warnIfUnknown(cluster, permission.namespace());

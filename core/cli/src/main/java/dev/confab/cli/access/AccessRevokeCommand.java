@@ -45,11 +45,6 @@ final class AccessRevokeCommand extends PermissionCommand {
     private WriteOptions writeOptions = new WriteOptions();
 
     @Override
-    protected List<String> namespaces() {
-        return List.of(); // a grant needs no keys
-    }
-
-    @Override
     protected Report run(ClusterClient cluster) {
         String namespace = scope.of(arguments);
         cluster.advice(principal, namespace).lastAdministrator().ifPresent(last -> {
