@@ -21,19 +21,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Seals a prefix to a key, and finds out what is left to do. Immutable. */
-final class PrefixSealer {
+record PrefixSealer(Node node, String prefix, PublicSealKey key) {
 
     private static final Log log = Log.of(PrefixSealer.class);
 
-    private final Node node;
-    private final String prefix;
-    private final PublicSealKey key;
-
-    PrefixSealer(Node node, String prefix, PublicSealKey key) {
+    PrefixSealer {
         X25519Keys.requireStrong(key.toRaw());
-        this.node = node;
-        this.prefix = prefix;
-        this.key = key;
     }
 
     /** Writes first, so that all later writes of this node are encrypted, also if they do not wait for the result. */
