@@ -57,7 +57,7 @@ public enum ConfigFormat {
 
         @Override
         String write(Map<String, String> map) {
-            return YamlWriter.write(Unflattener.nest(map).toMap());
+            return YamlWriter.write(Unflattener.nest(map));
         }
     },
 
@@ -70,7 +70,7 @@ public enum ConfigFormat {
 
         @Override
         String write(Map<String, String> map) {
-            return Json.indented(Unflattener.nest(map).toMap());
+            return Json.indented(Unflattener.nest(map));
         }
     };
 

@@ -40,7 +40,7 @@ public final class Unflattener {
     }
 
     /** Keeps the order of the map. A naturally sorted one is sorted step by step instead, so that all siblings meet. */
-    public static Mapping nest(Map<String, String> map) {
+    public static Map<String, Object> nest(Map<String, String> map) {
         List<Entry> entries = new ArrayList<>();
         map.keySet().forEach(key -> entries.add(Entry.of(key)));
         if (map instanceof SortedMap<String, String> sorted && sorted.comparator() == null) {
@@ -70,14 +70,14 @@ public final class Unflattener {
         }
     }
 
-    private Mapping mapping(List<Branch> branches) {
-        Map<String, Tree> entries = new LinkedHashMap<>();
+    private Map<String, Object> mapping(List<Branch> branches) {
+        Map<String, Object> entries = new LinkedHashMap<>();
         branches.forEach(branch -> put(entries, branch.segment().name(), branch));
-        return new Mapping(entries, Position.START);
+        return entries;
     }
 
-    private void put(Map<String, Tree> entries, String name, Branch branch) {
-        Optional<Tree> tree = entries.containsKey(name) ? Optional.empty() : tree(branch);
+    private void put(Map<String, Object> entries, String name, Branch branch) {
+        Optional<Object> tree = entries.containsKey(name) ? Optional.empty() : tree(branch);
         if (tree.isPresent()) {
             entries.put(name, tree.get());
         } else {
@@ -86,10 +86,10 @@ public final class Unflattener {
         }
     }
 
-    /** The branch as one tree; empty if its prefix has a value too, or it has names beside indices, or a list with gaps. */
-    private Optional<Tree> tree(Branch branch) {
+    /** The branch as one text, map or list; empty if its prefix has a value too, or it has names beside indices, or a list with gaps. */
+    private Optional<Object> tree(Branch branch) {
         if (branch.value() != null) {
-            return Optional.of(new Scalar(branch.value(), Position.START));
+            return Optional.of(branch.value());
         }
         if (values.containsKey(branch.prefix())) {
             return Optional.empty();
@@ -99,15 +99,15 @@ public final class Unflattener {
                 : sequence(branch);
     }
 
-    private Optional<Tree> sequence(Branch branch) {
-        List<Tree> elements = new ArrayList<>();
+    private Optional<Object> sequence(Branch branch) {
+        List<Object> elements = new ArrayList<>();
         for (Branch child : branch.children()) {
-            Optional<Tree> element = tree(child);
+            Optional<Object> element = tree(child);
             if (element.isEmpty() || child.segment().index() != elements.size()) {
                 return Optional.empty();
             }
             elements.add(element.get());
         }
-        return Optional.of(new Sequence(elements, Position.START));
+        return Optional.of(elements);
     }
 }
