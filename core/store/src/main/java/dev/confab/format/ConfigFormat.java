@@ -8,12 +8,12 @@ import dev.confab.internal.format.PropertiesReader;
 import dev.confab.internal.format.PropertiesWriter;
 import dev.confab.internal.format.SourceText;
 import dev.confab.internal.format.SpringKeys;
-import dev.confab.internal.format.Surrogates;
 import dev.confab.internal.format.Unflattener;
 import dev.confab.internal.format.ValueReplacer;
 import dev.confab.internal.format.YamlReader;
 import dev.confab.internal.format.YamlWriter;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.state.NameRules;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.MissingCode;
 import java.nio.file.Path;
@@ -195,7 +195,7 @@ public enum ConfigFormat {
         if (key.isEmpty()) {
             throw new IllegalArgumentException("key must not be empty");
         }
-        if (Surrogates.indexOfUnpaired(key) >= 0 || Surrogates.indexOfUnpaired(value) >= 0) {
+        if (NameRules.indexOfUnpairedSurrogate(key) >= 0 || NameRules.indexOfUnpairedSurrogate(value) >= 0) {
             throw new IllegalArgumentException(
                     "key and value must be Unicode text, found half a surrogate pair at key " + key);
         }

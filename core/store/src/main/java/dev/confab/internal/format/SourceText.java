@@ -2,6 +2,7 @@ package dev.confab.internal.format;
 
 import dev.confab.format.ConfigFormatException;
 import dev.confab.format.FormatLimits;
+import dev.confab.internal.state.NameRules;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,7 @@ public record SourceText(String name, String text, FormatLimits limits) {
 
     /** {@code text} itself, unless half of a surrogate pair is in it. */
     String wellFormed(String text, Position at) {
-        int unpaired = Surrogates.indexOfUnpaired(text);
+        int unpaired = NameRules.indexOfUnpairedSurrogate(text);
         if (unpaired >= 0) {
             throw failure(
                     at,

@@ -20,20 +20,26 @@ public final class NameRules {
     /** A text is well-formed Unicode: what UTF-8 cannot carry would come back changed. */
     public static String requireText(String text, String what) {
         Objects.requireNonNull(text, what);
+        int unpaired = indexOfUnpairedSurrogate(text);
+        if (unpaired >= 0) {
+            throw new IllegalArgumentException(
+                    what + " must be well-formed Unicode, has an unpaired surrogate at index " + unpaired);
+        }
+        return text;
+    }
+
+    /** The index of the first surrogate without its other half, or -1. */
+    public static int indexOfUnpairedSurrogate(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (Character.isSurrogate(c)) {
-                boolean isPair = Character.isHighSurrogate(c)
-                        && i + 1 < text.length()
-                        && Character.isLowSurrogate(text.charAt(i + 1));
-                if (!isPair) {
-                    throw new IllegalArgumentException(
-                            what + " must be well-formed Unicode, has an unpaired surrogate at index " + i);
+                if (i + 1 == text.length() || !Character.isSurrogatePair(c, text.charAt(i + 1))) {
+                    return i;
                 }
                 i++;
             }
         }
-        return text;
+        return -1;
     }
 
     public static long utf8Bytes(String text) {
