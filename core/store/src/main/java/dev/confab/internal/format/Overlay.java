@@ -41,14 +41,7 @@ final class Overlay {
                                 + key);
             }
         });
-        Set<String> replaced = new LinkedHashSet<>();
-        for (String key : document.keySet()) {
-            String group = groups.of(key);
-            if (groups.isList(group) || !values.containsKey(key)) {
-                replaced.add(group);
-            }
-        }
-        for (String group : replaced) {
+        for (String group : groups.taken(document.keySet(), values.keySet())) {
             Collection<String> below = keysByGroup.getOrDefault(group, Set.of());
             below.stream().filter(key -> !document.containsKey(key)).forEach(values::remove);
             keysByGroup.remove(group);

@@ -91,13 +91,7 @@ public final class KeyGroups {
      */
     public static Set<String> hidden(Set<String> higher, Set<String> lower) {
         KeyGroups groups = of(List.of(higher, lower));
-        Set<String> taken = new HashSet<>();
-        for (String key : higher) {
-            String group = groups.of(key);
-            if (groups.isList(group) || !lower.contains(key)) {
-                taken.add(group);
-            }
-        }
+        Set<String> taken = groups.taken(higher, lower);
         Set<String> hidden = new TreeSet<>();
         for (String key : lower) {
             if (!higher.contains(key) && taken.contains(groups.of(key))) {
@@ -105,6 +99,18 @@ public final class KeyGroups {
             }
         }
         return hidden;
+    }
+
+    /** The groups of which {@code higher} supplies all once it lies over {@code lower}. */
+    public Set<String> taken(Set<String> higher, Set<String> lower) {
+        Set<String> taken = new HashSet<>();
+        for (String key : higher) {
+            String group = of(key);
+            if (isList(group) || !lower.contains(key)) {
+                taken.add(group);
+            }
+        }
+        return taken;
     }
 
     /**
