@@ -5,7 +5,7 @@ public final class Ascii {
 
     private Ascii() {}
 
-    static boolean isDigit(char c) {
+    public static boolean isDigit(char c) {
         return c >= '0' && c <= '9';
     }
 

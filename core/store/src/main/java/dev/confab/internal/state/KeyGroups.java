@@ -1,5 +1,6 @@
 package dev.confab.internal.state;
 
+import dev.confab.internal.schema.Ascii;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -48,7 +49,7 @@ public final class KeyGroups {
         String uniform = uniform(key);
         int numbers = lists.isEmpty() ? NUMBERS_MAX : 0;
         for (int dot = uniform.indexOf('.'); dot >= 0 && numbers < NUMBERS_MAX; dot = uniform.indexOf('.', dot + 1)) {
-            if (dot + 1 < uniform.length() && isDigit(uniform.charAt(dot + 1))) {
+            if (dot + 1 < uniform.length() && Ascii.isDigit(uniform.charAt(dot + 1))) {
                 numbers++;
                 String name = uniform.substring(0, dot);
                 if (lists.contains(name)) {
@@ -185,14 +186,10 @@ public final class KeyGroups {
     private static boolean isUniform(String key) {
         for (int i = 0; i < key.length(); i++) {
             char c = key.charAt(i);
-            if (c != '.' && !isDigit(c) && (c < 'a' || c > 'z')) {
+            if (c != '.' && !Ascii.isDigit(c) && (c < 'a' || c > 'z')) {
                 return false;
             }
         }
         return true;
-    }
-
-    private static boolean isDigit(char c) {
-        return c >= '0' && c <= '9';
     }
 }

@@ -1,6 +1,7 @@
 package dev.confab.internal.state.codec;
 
 import dev.confab.internal.gossip.wire.MalformedException;
+import dev.confab.internal.schema.Ascii;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,7 @@ public final class FieldReader {
     private long numberUntil(char end) {
         int from = at;
         long number = 0;
-        while (at < text.length() && isDigit(text.charAt(at)) && at - from < DIGITS_MAX) {
+        while (at < text.length() && Ascii.isDigit(text.charAt(at)) && at - from < DIGITS_MAX) {
             number = number * 10 + (text.charAt(at) - '0');
             at++;
         }
@@ -67,11 +68,6 @@ public final class FieldReader {
         }
         expect(end);
         return number;
-    }
-
-    /** Not that of {@link Character}, which knows the digits of many scripts. */
-    private static boolean isDigit(char c) {
-        return c >= '0' && c <= '9';
     }
 
     private void expect(char expected) {
