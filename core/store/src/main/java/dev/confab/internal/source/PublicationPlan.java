@@ -6,6 +6,7 @@ import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.OrderWrites;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.access.Requirements;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
@@ -87,7 +88,7 @@ final class PublicationPlan {
             }
         }
         List<String> gone = gone(publicationRecord);
-        emptied(publicationRecord, gone, followed)
+        emptied(publicationRecord, followed)
                 .forEach(empty -> assignments.addAll(OrderWrites.with(state, empty, List.of())));
         assignments.add(record(record, publicationRecord.followedBy(texts, git, node)));
         long reasonBytes = state.settings().limits().max(Limit.REASON_BYTES);
@@ -174,15 +175,15 @@ final class PublicationPlan {
     }
 
     /** Only what this node had and has no more: one that starts with fewer files than others have removes nothing. */
-    private List<Assignment> emptied(PublicationRecord publicationRecord, List<String> gone, Set<String> followed) {
+    private List<Assignment> emptied(PublicationRecord publicationRecord, Set<String> followed) {
         if (!options.content().isEmptyAllowed()) {
             return List.of();
         }
         List<String> present =
                 entries.values().stream().map(FileEntry::namespace).toList();
-        return gone.stream()
-                .filter(followed::contains)
-                .flatMap(name -> FileEntry.namespaceOf(publicationRecord.files().get(name)).stream())
+        Map<String, String> dropped = new TreeMap<>(publicationRecord.files());
+        dropped.keySet().removeIf(name -> files.containsKey(name) || !followed.contains(name));
+        return Requirements.fileNamespaces(dropped).stream()
                 .filter(namespace -> !present.contains(namespace))
                 .distinct()
                 .map(namespace -> new Assignment(namespace, ImportMode.REPLACE, new TreeMap<>()))

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class Requirements {
 
     /** How a source's record names the namespace of a file, at the end of its entry. */
-    private static final String FILE_NAMESPACE = " namespace=";
+    public static final String FILE_NAMESPACE = " namespace=";
 
     private final State state;
     private final Caller caller;
