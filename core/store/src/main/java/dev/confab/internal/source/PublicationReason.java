@@ -1,9 +1,11 @@
 package dev.confab.internal.source;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 
 /** The reason of a commit that publishes files: {@code orders.yaml sha256=1f2e... git=4d5c...}, however many there are. */
 final class PublicationReason {
@@ -20,34 +22,18 @@ final class PublicationReason {
      * @param bytesMax the cluster's limit
      */
     static String of(SortedMap<String, String> changed, List<String> gone, Optional<String> git, long bytesMax) {
-        StringBuilder text = new StringBuilder();
-        int named = 0;
-        for (String name : changed.keySet()) {
-            if (named++ < FILES_MAX) {
-                text.append(separator(text)).append(cut(name, NAME_CHARS_MAX));
-                text.append(" sha256=").append(changed.get(name));
-            }
-        }
-        for (String name : gone) {
-            if (named++ < FILES_MAX) {
-                text.append(separator(text)).append(cut(name, NAME_CHARS_MAX)).append(" gone");
-            }
-        }
-        if (named > FILES_MAX) {
-            text.append(" and ").append(named - FILES_MAX).append(" more");
-        }
-        git.ifPresent(revision -> text.append(" git=").append(revision));
-        return within(text.toString(), bytesMax);
+        List<String> files = new ArrayList<>();
+        changed.forEach((name, checksum) -> files.add(cut(name, NAME_CHARS_MAX) + " sha256=" + checksum));
+        gone.forEach(name -> files.add(cut(name, NAME_CHARS_MAX) + " gone"));
+        String more = files.size() > FILES_MAX ? " and " + (files.size() - FILES_MAX) + " more" : "";
+        String named = files.stream().limit(FILES_MAX).collect(Collectors.joining(", ", "", more));
+        return within(named + git.map(" git="::concat).orElse(""), bytesMax);
     }
 
     /** What the application says, as one word. */
     static Optional<String> word(Optional<String> git) {
         return git.map(text -> cut(text.strip().replaceAll("[^\\p{Graph}]", "_"), GIT_CHARS_MAX))
                 .filter(text -> !text.isEmpty());
-    }
-
-    private static String separator(CharSequence text) {
-        return text.isEmpty() ? "" : ", ";
     }
 
     /** Cuts no character in two. */
