@@ -44,7 +44,7 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
     private Resolution<T> makeOfText(EffectiveTexts texts) {
         List<String> found = texts.spellings(key);
         if (found.isEmpty()) {
-            return new Resolution.Unset<>(texts.asked());
+            return new Resolution.Unset<>();
         }
         String one = found.contains(key) ? key : found.get(0);
         try {
@@ -56,10 +56,9 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
                 throw new IllegalArgumentException(BindingError.NOTHING);
             }
             T value = decoded(Objects.requireNonNull(texts.text(one))).get(texts.secretIn(one));
-            return new Resolution.Made<>(value, texts.origin(one), texts.asked());
+            return new Resolution.Made<>(value, texts.origin(one));
         } catch (IllegalArgumentException e) {
-            return new Resolution.Failed<>(
-                    List.of(new BindingError(one, BindingError.reason(e))), Set.of(one), texts.asked());
+            return new Resolution.Failed<>(List.of(new BindingError(one, BindingError.reason(e))), Set.of(one));
         }
     }
 
@@ -67,12 +66,12 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
     private Resolution<T> makeOfParts(EffectiveTexts texts) {
         ComponentTexts parts = new ComponentTexts(texts);
         if (!part.isSet(key, parts)) {
-            return new Resolution.Unset<>(texts.asked());
+            return new Resolution.Unset<>();
         }
         Object value = part.read(key, null, parts);
         return value == null || parts.faultCount() > 0
-                ? new Resolution.Failed<>(parts.faults(), parts.spoilt(), texts.asked())
-                : new Resolution.Made<>((T) value, texts.newestOrigin(key), texts.asked());
+                ? new Resolution.Failed<>(parts.faults(), parts.spoilt())
+                : new Resolution.Made<>((T) value, texts.newestOrigin(key));
     }
 
     /** What a decoder or an enum of the application made is remembered here, and goes with the settings that use it. */

@@ -15,8 +15,8 @@ record RecordDefinition<T>(String prefix, Binder<T> binder) implements SettingDe
     public Resolution<T> make(EffectiveTexts texts) {
         Binder.Result<T> result = binder.bind(texts, prefix);
         return result.faults().isEmpty()
-                ? new Resolution.Made<>(result.value(), texts.newestOrigin(name()), texts.asked())
-                : new Resolution.Failed<>(result.faults(), result.spoilt(), texts.asked());
+                ? new Resolution.Made<>(result.value(), texts.newestOrigin(name()))
+                : new Resolution.Failed<>(result.faults(), result.spoilt());
     }
 
     @Override

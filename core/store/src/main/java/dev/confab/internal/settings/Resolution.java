@@ -10,9 +10,6 @@ import java.util.stream.Stream;
 /** What came of making a setting's value out of the values that count. */
 sealed interface Resolution<T> {
 
-    /** What decides on what comes of the next. */
-    Asked asked();
-
     /**
      * Which keys were looked at, whether they exist or not, and below which others. In {@linkplain dev.confab.internal.state.KeyGroups#uniform
      * uniform} form. Immutable.
@@ -76,17 +73,17 @@ sealed interface Resolution<T> {
     }
 
     /** There is a value. */
-    record Made<T>(T value, Origin origin, Asked asked) implements Resolution<T> {}
+    record Made<T>(T value, Origin origin) implements Resolution<T> {}
 
     /** Nobody has set it. */
-    record Unset<T>(Asked asked) implements Resolution<T> {}
+    record Unset<T>() implements Resolution<T> {}
 
     /**
      * It cannot be made.
      *
      * @param spoilt the keys without which, and without what is below them, it might be
      */
-    record Failed<T>(List<BindingError> faults, Set<String> spoilt, Asked asked) implements Resolution<T> {
+    record Failed<T>(List<BindingError> faults, Set<String> spoilt) implements Resolution<T> {
         public Failed {
             faults = List.copyOf(faults);
             spoilt = Set.copyOf(spoilt);

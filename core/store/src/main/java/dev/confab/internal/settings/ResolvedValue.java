@@ -51,7 +51,7 @@ record ResolvedValue<T>(
         return new ResolvedValue<>(
                 attempt,
                 refused(attempt, values),
-                attempt.asked(),
+                texts.asked(),
                 true,
                 texts.read(),
                 texts.firstSecret(),
