@@ -14,23 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Binder<T> {
 
-    private static final KeyTexts NONE = new KeyTexts() {
-        @Override
-        public List<String> spellings(String key) {
-            return List.of();
-        }
-
-        @Override
-        public List<String> below(String key) {
-            return List.of();
-        }
-
-        @Override
-        public @Nullable String text(String key) {
-            return null;
-        }
-    };
-
     private final Class<T> type;
     private final Map<Class<?>, TypeDecoder<?>> decoders;
     private final ComponentReader shape;
@@ -53,7 +36,7 @@ public final class Binder<T> {
         this.type = type;
         this.decoders = decoders;
         this.shape = TypeReader.read(type, decoders, given != null);
-        Result<T> unset = bind(NONE, "", given);
+        Result<T> unset = bind(EffectiveTexts.none(), "", given);
         if (!unset.faults().isEmpty()) {
             throw new IllegalArgumentException(unset.faults().stream()
                     .map(BindingError::toString)

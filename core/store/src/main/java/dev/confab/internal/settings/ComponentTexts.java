@@ -104,7 +104,10 @@ final class ComponentTexts {
 
     /** Names of entries of a map are no other spellings of each other. */
     private List<String> spellings(String key) {
-        List<String> found = texts.spellings(key);
+        return withinEntry(texts.spellings(key));
+    }
+
+    private List<String> withinEntry(List<String> found) {
         return entry.isEmpty()
                 ? found
                 : found.stream().filter(one -> KeyNames.isWithin(one, entry)).toList();
@@ -112,10 +115,7 @@ final class ComponentTexts {
 
     /** The keys below that one, as {@link KeyTexts#below} orders them. */
     Collection<String> below(String key) {
-        Collection<String> found = texts.below(key);
-        return entry.isEmpty()
-                ? found
-                : found.stream().filter(one -> KeyNames.isWithin(one, entry)).toList();
+        return withinEntry(texts.below(key));
     }
 
     /** Returns what the entry of a map, at exactly that key, is read as. */

@@ -1,12 +1,14 @@
 package dev.confab.internal.settings;
 
 import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.replica.Layers;
+import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.settings.Resolution.Asked;
 import dev.confab.internal.state.KeyGroups;
+import dev.confab.internal.state.State;
 import dev.confab.model.VersionedValue;
 import dev.confab.settings.Origin;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,6 +42,11 @@ final class EffectiveTexts implements KeyTexts {
         this.hasVariables = present.hasVariables();
     }
 
+    /** Those of an empty namespace. */
+    static EffectiveTexts none() {
+        return new EffectiveTexts(LayeredValues.of(Layers.of("none"), Keyring.EMPTY, State.EMPTY));
+    }
+
     @Override
     public List<String> spellings(String key) {
         String uniform = KeyGroups.uniform(key);
@@ -64,7 +71,7 @@ final class EffectiveTexts implements KeyTexts {
     }
 
     @Override
-    public Collection<String> below(String key) {
+    public List<String> below(String key) {
         String uniform = KeyGroups.uniform(key);
         prefixes.add(uniform.isEmpty() ? "" : uniform + ".");
         List<String> found = new ArrayList<>();

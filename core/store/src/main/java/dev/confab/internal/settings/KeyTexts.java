@@ -1,6 +1,5 @@
 package dev.confab.internal.settings;
 
-import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +10,7 @@ interface KeyTexts {
     List<String> spellings(String key);
 
     /** Returns the keys below that one, in the order of their files or else sorted; all for an empty one. */
-    Collection<String> below(String key);
+    List<String> below(String key);
 
     /**
      * Returns the text of exactly that key, with placeholders put in; null where it has none.
@@ -22,33 +21,25 @@ interface KeyTexts {
     String text(String key);
 
     /** Key and namespace of a sealed value in the {@link #text} of that key, which was read; null if it has none. */
-    default @Nullable String secretIn(String key) {
-        return null;
-    }
+    @Nullable
+    String secretIn(String key);
 
     /** Likewise, of any text that was read. */
-    default @Nullable String firstSecret() {
-        return null;
-    }
+    @Nullable
+    String firstSecret();
 
     /** Whether the key comes from an environment variable without a value, which says something to texts only. */
-    default boolean isEmptyVariable(String key) {
-        return false;
-    }
+    boolean isEmptyVariable(String key);
 
     /** Whether an environment variable is below that key, with an underscore between any two words. */
-    default boolean hasVariableBelow(String key) {
-        return false;
-    }
+    boolean hasVariableBelow(String key);
 
     /** That key is only a second name for another, so it is not reported as missing. */
-    default void markAsAlias(String key) {}
+    void markAsAlias(String key);
 
     /** The number of the layer that a key comes from, 0 for the highest. */
-    default int layerOf(String key) {
-        return 0;
-    }
+    int layerOf(String key);
 
     /** What is at and below that key is one list from now on, and comes from one layer. */
-    default void takeAsList(String key) {}
+    void takeAsList(String key);
 }
