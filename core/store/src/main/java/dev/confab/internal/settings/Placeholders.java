@@ -53,10 +53,9 @@ final class Placeholders {
      */
     static @Nullable String resolve(String key, Function<String, @Nullable String> lookup) {
         String text = lookup.apply(key);
-        return text == null || !isIn(text) ? text : resolve(key, text, lookup);
-    }
-
-    private static String resolve(String key, String text, Function<String, @Nullable String> lookup) {
+        if (text == null || !isIn(text)) {
+            return text;
+        }
         Placeholders placeholders = new Placeholders(lookup);
         placeholders.path.add(key);
         placeholders.expand(text, 0, text.length(), 0);
