@@ -154,7 +154,7 @@ final class Fleet {
         running().forEach(run -> {
             run.certificate = reports.certificates().getOrDefault(run.id(), run.certificate);
             if (reports.hasAnswered(run.id())) {
-                run.keyPrefixes = reports.keyPrefixes(run.id());
+                run.keyPrefixes = reports.of(run.id()).keyPrefixes();
             }
             run.isUnaffected |= reports.outdated().contains(run.id());
             checkAccess(run);
@@ -188,7 +188,7 @@ final class Fleet {
     }
 
     private void onReport(NodeRun run, NodeReport report, BitSet reads) {
-        NodeReport.Finding finding = report.about(rollout.id()).orElse(NodeReport.Finding.without(KeyUse.NONE));
+        NodeReport.Finding finding = report.about(rollout.id());
         run.start = report.start();
         run.wellSinceNanos = nowNanos - Math.max(0, finding.wellNanos());
         run.everRead.or(reads);

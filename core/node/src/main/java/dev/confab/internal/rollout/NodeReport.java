@@ -8,7 +8,6 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * What a node says about the open rollouts when it is asked. Immutable.
@@ -59,9 +58,9 @@ record NodeReport(
         }
     }
 
-    /** Absent if the node does not know that rollout yet. */
-    Optional<Finding> about(String rollout) {
-        return Optional.ofNullable(byRollout.get(rollout));
+    /** Neither applied nor at fault if the node does not know that rollout yet. */
+    Finding about(String rollout) {
+        return byRollout.getOrDefault(rollout, Finding.without(KeyUse.NONE));
     }
 
     /** Release 0.2.0 reads the first part and skips the second, which has the findings in the same order. */

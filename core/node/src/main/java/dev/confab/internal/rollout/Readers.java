@@ -53,7 +53,7 @@ final class Readers {
             if (reports.role(node.id()) == NodeReport.Role.UNKNOWN) {
                 reachedOnOlderNodes.or(use.reached());
             }
-            isAnyChecked |= reports.hasCheck(node.id())
+            isAnyChecked |= reports.of(node.id()).hasCheck()
                     && NodeAudience.matches(rollout.plan().audience(), node);
         }
     }
@@ -65,7 +65,7 @@ final class Readers {
             BitSet claimed = answers.role(node) == NodeReport.Role.UNKNOWN ? use.reached() : use.read();
             if (!access.permits(certificate)) {
                 claims.computeIfAbsent(certificate, any -> new BitSet()).or(claimed);
-            } else if (!access.hasKeys(answers.keyPrefixes(node))) {
+            } else if (!access.hasKeys(answers.of(node).keyPrefixes())) {
                 readWithoutKey.or(claimed);
             }
         });
@@ -108,7 +108,7 @@ final class Readers {
     /** Returns the keys for which that node counts as a reader, in a new set. */
     BitSet readBy(PeerId node, Reports reports) {
         KeyUse use = reports.keyUse(node, rollout.id());
-        BitSet numbers = reports.hasCheck(node) ? unread() : new BitSet();
+        BitSet numbers = reports.of(node).hasCheck() ? unread() : new BitSet();
         if (reports.role(node) == NodeReport.Role.UNKNOWN) {
             numbers.or(use.reached());
             numbers.andNot(read);

@@ -11,12 +11,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The answers to one round of questions. Immutable.
@@ -25,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * @param outdated nodes whose release has no rollouts: they keep the stable values
  */
 record Reports(Map<PeerId, NodeReport> byNode, Map<PeerId, String> certificates, Set<PeerId> outdated) {
+
+    private static final NodeReport SILENT =
+            new NodeReport(0, false, NodeReport.Role.UNKNOWN, false, List.of(), Map.of());
 
     /** Asks those nodes. On the node loop, where the future completes. */
     static CompletableFuture<Reports> ask(Survey survey, Collection<MemberView> nodes) {
@@ -66,13 +67,6 @@ record Reports(Map<PeerId, NodeReport> byNode, Map<PeerId, String> certificates,
         return new Reports(withKeys, certificates, outdated);
     }
 
-    /** Null if that node has not answered. */
-    @Nullable
-    List<String> keyPrefixes(PeerId node) {
-        NodeReport report = byNode.get(node);
-        return report == null ? null : report.keyPrefixes();
-    }
-
     /** Whether {@link #permittedBy} or {@link #withKeysFor} dropped its report. */
     boolean isLeftOut(PeerId node) {
         return certificates.containsKey(node) && !hasAnswered(node);
@@ -82,27 +76,17 @@ record Reports(Map<PeerId, NodeReport> byNode, Map<PeerId, String> certificates,
         return byNode.containsKey(node);
     }
 
-    Optional<NodeReport.Finding> finding(PeerId node, String rollout) {
-        return Optional.ofNullable(byNode.get(node)).flatMap(report -> report.about(rollout));
+    /** For a node that has not answered, a report that says nothing. */
+    NodeReport of(PeerId node) {
+        return byNode.getOrDefault(node, SILENT);
     }
 
     KeyUse keyUse(PeerId node, String rollout) {
-        return finding(node, rollout).map(NodeReport.Finding::keys).orElse(KeyUse.NONE);
-    }
-
-    boolean hasCheck(PeerId node) {
-        NodeReport report = byNode.get(node);
-        return report != null && report.hasCheck();
+        return of(node).about(rollout).keys();
     }
 
     NodeReport.Role role(PeerId node) {
-        NodeReport report = byNode.get(node);
-        return report == null ? NodeReport.Role.UNKNOWN : report.role();
-    }
-
-    boolean canVote(PeerId node) {
-        NodeReport report = byNode.get(node);
-        return report != null && report.canVote();
+        return of(node).role();
     }
 
     /** What those nodes said about that rollout. */
@@ -112,7 +96,7 @@ record Reports(Map<PeerId, NodeReport> byNode, Map<PeerId, String> certificates,
         List<String> pending = new ArrayList<>();
         List<String> silent = new ArrayList<>();
         for (PeerId node : nodes) {
-            NodeReport.Finding finding = finding(node, rollout).orElse(NodeReport.Finding.without(KeyUse.NONE));
+            NodeReport.Finding finding = of(node).about(rollout);
             if (!finding.fault().isEmpty()) {
                 unwell.put(node.name(), finding.fault());
             } else if (finding.wellNanos() >= 0) {

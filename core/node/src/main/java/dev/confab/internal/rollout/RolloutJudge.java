@@ -162,11 +162,9 @@ final class RolloutJudge {
     }
 
     private Optional<String> fault(NodeRun holder, Reports reports) {
-        Optional<String> reported = reports.finding(holder.id(), rollout.id())
-                .map(NodeReport.Finding::fault)
-                .filter(fault -> !fault.isEmpty());
-        if (reported.isPresent()) {
-            return reported;
+        String reported = reports.of(holder.id()).about(rollout.id()).fault();
+        if (!reported.isEmpty()) {
+            return Optional.of(reported);
         } else if (holder.member.state() == MemberState.DEAD && !reports.hasAnswered(holder.id())) {
             return Optional.of(LastRun.DIED.fault());
         }

@@ -131,6 +131,6 @@ final class StepEvidence {
     }
 
     private NodeReport.Finding finding(NodeRun run) {
-        return reports.finding(run.id(), rollout.id()).orElse(NodeReport.Finding.without(KeyUse.NONE));
+        return reports.of(run.id()).about(rollout.id());
     }
 }

@@ -56,9 +56,7 @@ final class StepPlanner {
         others.sort(preference());
         this.untried = readers.untriedBy(chosen.stream().map(run -> run.reads));
         this.areReadsKnown = chosen.stream()
-                .allMatch(run -> reports.finding(run.id(), rollout.id())
-                        .filter(finding -> finding.wellNanos() >= 0)
-                        .isPresent());
+                .allMatch(run -> reports.of(run.id()).about(rollout.id()).wellNanos() >= 0);
         this.sparesOlderNodes =
                 rollout.progress().latestStep() == rollout.progress().step()
                         && fleet.departures().haveOnlyHoldersLeft();

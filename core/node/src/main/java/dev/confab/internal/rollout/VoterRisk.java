@@ -54,7 +54,7 @@ record VoterRisk(
     /** Whether that node can get candidates in addition to those. Voters that did not answer count as lost already. */
     boolean allows(PeerId node, Set<PeerId> added, Reports reports) {
         if (!members.contains(node)) {
-            return gone.isEmpty() || !reports.canVote(node); // it may be needed in place of the voter that is gone
+            return gone.isEmpty() || !reports.of(node).canVote(); // it may be needed in place of the voter that is gone
         }
         return voting.contains(node)
                 && !node.equals(leader)
@@ -71,7 +71,7 @@ record VoterRisk(
             holders.stream().filter(voting::contains).forEach(endangered::add);
         }
         List<PeerId> spares = reports.byNode().keySet().stream()
-                .filter(node -> reports.canVote(node) && !voting.contains(node))
+                .filter(node -> reports.of(node).canVote() && !voting.contains(node))
                 .toList();
         if (!gone.isEmpty() && withCandidates.containsAll(spares)) {
             holders.stream().filter(spares::contains).limit(gone.size()).forEach(endangered::add);
