@@ -71,7 +71,7 @@ record BeforeHole(String namespace, long revision, long end, boolean isWhole, Na
         Map<String, Trace> later = new HashMap<>();
         Set<String> settled = new HashSet<>();
         for (long each : revisions) {
-            CommitRecord record = reading.recorded(List.of(each)).get(0);
+            CommitRecord record = reading.recorded(each);
             List<Change> changes = record.commit().changes();
             for (int i = 0; i < changes.size(); i++) {
                 Change change = changes.get(i);

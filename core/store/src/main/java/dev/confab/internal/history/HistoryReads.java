@@ -28,18 +28,10 @@ import org.jspecify.annotations.Nullable;
  * What is read out of the commits themselves: each read looks up where they lie, with the lock held, and then reads them without it.
  * Thread-safe; blocks on the disk.
  */
-final class HistoryReads {
+record HistoryReads(HistoryStore history, RejectedRequests rejectedRequests) {
 
     /** What errors call all namespaces together. */
     static final String STORE = "the store";
-
-    private final HistoryStore history;
-    private final RejectedRequests rejectedRequests;
-
-    HistoryReads(HistoryStore history, RejectedRequests rejectedRequests) {
-        this.history = history;
-        this.rejectedRequests = rejectedRequests;
-    }
 
     /** Those namespaces as they were, each at that revision; a commit that changed many of them is read once. */
     Map<String, PastView> at(Map<String, Long> revisions) {
@@ -98,7 +90,9 @@ final class HistoryReads {
             OfStore found = history.look(historyState -> OfStore.of(historyState, range, reading));
             Part part = Part.of(range, found.revisions());
             List<AuditEntry> entries = new ArrayList<>();
-            reading.recorded(part.revisions()).forEach(commitRecord -> entries.add(AuditEntries.of(commitRecord)));
+            for (long revision : part.revisions()) {
+                entries.add(AuditEntries.of(reading.recorded(revision)));
+            }
             long after = part.next().map(HistoryRange::upTo).orElse(range.after());
             entries.addAll(rejectedRequests.between(after, range.upTo()));
             entries.sort(AuditEntries.NEWEST_FIRST);

@@ -14,19 +14,13 @@ import java.util.function.LongPredicate;
 /**
  * What other nodes read of a history, and what is read of this one to check what they say. Thread-safe; blocks on the disk.
  */
-final class PeerReads {
+record PeerReads(HistoryStore history) {
 
     /** A longer record does not go into a message: what lies before it stays where it is. */
     static final int RECORD_BYTES_MAX = 7 << 20;
 
     /** How many bytes of records are read for one question, where one alone does not have more. */
     static final int ANSWER_BYTES_MAX = 1 << 20;
-
-    private final HistoryStore history;
-
-    PeerReads(HistoryStore history) {
-        this.history = history;
-    }
 
     /** The commits up to that revision, as far back as none is missing and as the bytes allow. */
     BackfillBatch earlier(BackfillBatch.Question question) throws IOException {
@@ -123,8 +117,8 @@ final class PeerReads {
     void requireGoesOnFrom(Head head) throws IOException {
         try (RecordReader reading = new RecordReader()) {
             Start start = history.look(historyState -> Start.of(historyState, head.revision(), reading));
-            for (CommitRecord first : reading.recorded(start.first())) {
-                first.commit().requireFollows(head);
+            for (long first : start.first()) {
+                reading.recorded(first).commit().requireFollows(head);
             }
             boolean isOther = start.latest().revision() == head.revision()
                     && !start.latest().equals(head);

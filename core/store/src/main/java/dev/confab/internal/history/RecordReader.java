@@ -103,13 +103,9 @@ final class RecordReader implements AutoCloseable {
                 .toList();
     }
 
-    /** Those commits, whole. */
-    List<CommitRecord> recorded(List<Long> revisions) throws IOException {
-        List<CommitRecord> all = new ArrayList<>(revisions.size());
-        for (long revision : revisions) {
-            all.add(read(revision).commitRecord());
-        }
-        return all;
+    /** That commit, whole. */
+    CommitRecord recorded(long revision) throws IOException {
+        return read(revision).commitRecord();
     }
 
     private static List<KeyStep> steps(Decoded read, String namespace, @Nullable String key) {
