@@ -14,17 +14,9 @@ import java.util.function.UnaryOperator;
  * The keys of a table that may mean the same as others, by what they have in common: their root. Most keys are their own root and are
  * not entered, for a table finds them by it. Immutable.
  */
-final class RelatedKeys {
+record RelatedKeys(UnaryOperator<String> rootOf, PersistentMap<List<String>> byRoot) {
 
     static final RelatedKeys NONE = new RelatedKeys(RelatedKeys::root, PersistentMap.empty());
-
-    private final UnaryOperator<String> rootOf;
-    private final PersistentMap<List<String>> byRoot;
-
-    private RelatedKeys(UnaryOperator<String> rootOf, PersistentMap<List<String>> byRoot) {
-        this.rootOf = rootOf;
-        this.byRoot = byRoot;
-    }
 
     static RelatedKeys of(EntryTable table, UnaryOperator<String> rootOf) {
         return new RelatedKeys(rootOf, PersistentMap.empty()).afterEach(table::forEachKey);

@@ -4,15 +4,7 @@ package dev.confab.internal.validation;
  * A text that can be looked at only so often: a regular expression that tries exponentially many ways looks at characters all the
  * while. Confined to one thread.
  */
-final class CountedText implements CharSequence {
-
-    private final String text;
-    private final ValidationBudget budget;
-
-    CountedText(String text, ValidationBudget budget) {
-        this.text = text;
-        this.budget = budget;
-    }
+record CountedText(String text, ValidationBudget budget) implements CharSequence {
 
     @Override
     public char charAt(int index) {

@@ -14,7 +14,7 @@ import java.util.Set;
  * A JSON Schema that the library has read. Nothing outside of it is ever asked for: the library fetches nothing by itself, and has the
  * official meta-schemas in its jar. Immutable, thread-safe.
  */
-final class JsonSchema implements JsonDocument {
+record JsonSchema(Validator validator, URI place) implements JsonDocument {
 
     private static final URI PLACE = URI.create("confab:/json-schema");
 
@@ -27,14 +27,6 @@ final class JsonSchema implements JsonDocument {
 
     /** Knows the meta-schemas once they were asked for, and nothing else. */
     private static final Validator META_SCHEMAS = factory().createValidator();
-
-    private final Validator validator;
-    private final URI place;
-
-    private JsonSchema(Validator validator, URI place) {
-        this.validator = validator;
-        this.place = place;
-    }
 
     static JsonDocument read(String text) {
         List<JsonFault> faults = new ArrayList<>();
