@@ -52,7 +52,7 @@ record InitialSync(
 
     /** Returns the check that fits the node's options. */
     static Check of(NodeContext context, LocalState local, Writer writer, Agreement agreement) {
-        VoteEligibility eligibility = VoteEligibility.open(context);
+        VoteEligibility eligibility = new VoteEligibility(context);
         if (context.options().isReplaceable() && context.mayVote()) {
             return new PodReadiness(context, local, writer, agreement, eligibility);
         }

@@ -27,19 +27,14 @@ final class VoteEligibility {
 
     private final NodeContext context;
 
-    private VoteEligibility(NodeContext context) {
-        this.context = context;
-    }
-
     /** Answers the question from now on; any node may come to lead. */
-    static VoteEligibility open(NodeContext context) {
-        VoteEligibility eligibility = new VoteEligibility(context);
+    VoteEligibility(NodeContext context) {
+        this.context = context;
         context.transport()
                 .onRequest(
                         SUBJECT,
-                        (from, payload) -> (payload.length == 0 ? eligibility.objectionTo(from) : answer(""))
+                        (from, payload) -> (payload.length == 0 ? objectionTo(from) : answer(""))
                                 .thenApply(objection -> objection.getBytes(StandardCharsets.UTF_8)));
-        return eligibility;
     }
 
     /** Returns a future of the leader's objection, or of why it did not answer; empty if it has none. It never fails. */
