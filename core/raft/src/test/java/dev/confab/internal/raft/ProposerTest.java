@@ -158,7 +158,8 @@ final class ProposerTest {
     private void apply(Handed entry) {
         List<Answer> answers = new ArrayList<>();
         for (BatchItem item : entry.batch().items()) {
-            answers.add(new Answer(new Decision.PartStored(item.id().sequence()), Epoch.NONE, null));
+            long sequence = ((BatchItem.Whole) item).request().id().sequence();
+            answers.add(new Answer(new Decision.PartStored(sequence), Epoch.NONE, null));
         }
         proposer.applied(entry.batch(), answers);
     }

@@ -5,17 +5,11 @@ import dev.confab.model.RequestId;
 /** What one place in a batch of the log holds. */
 public sealed interface BatchItem {
 
-    RequestId id();
-
     /** Whether the voters of that cluster can read it. */
     boolean isFor(ClusterSettings settings);
 
     /** A request that is small enough to travel whole. Immutable. */
     record Whole(Request request) implements BatchItem {
-        @Override
-        public RequestId id() {
-            return request.id();
-        }
 
         @Override
         public boolean isFor(ClusterSettings settings) {
