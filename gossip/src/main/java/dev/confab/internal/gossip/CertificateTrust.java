@@ -9,6 +9,7 @@ import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.tls.VoterSignatures;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.MissingCode;
+import dev.confab.internal.text.RateLimitedLog;
 import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -30,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 final class CertificateTrust implements VoterTrust {
 
     private static final Log log = Log.of(CertificateTrust.class);
-    private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** One signature to make and one to verify. */
     private static final int TASKS_MAX = 2;
@@ -57,7 +57,7 @@ final class CertificateTrust implements VoterTrust {
     private final ThreadPoolExecutor thread;
     private final Executor loop;
     private final List<Task> pending = new ArrayList<>(TASKS_MAX);
-    private long nextWarningNanos = System.nanoTime();
+    private final RateLimitedLog warnings = new RateLimitedLog(System::nanoTime);
 
     /** Takes a transport with TLS and names of voters. */
     CertificateTrust(
@@ -156,11 +156,9 @@ final class CertificateTrust implements VoterTrust {
     }
 
     private void warn(String what, Exception cause, String advice) {
-        long now = System.nanoTime();
-        if (now - nextWarningNanos >= 0) {
-            nextWarningNanos = now + WARNING_INTERVAL_NANOS;
+        warnings.say(count -> {
             String reason = MissingCode.explain(cause).orElse(cause.getMessage() + ". " + advice);
             log.warn("[{}] {}: {} (logged at most once a minute)", self, what, reason);
-        }
+        });
     }
 }

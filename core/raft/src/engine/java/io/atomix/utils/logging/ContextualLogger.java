@@ -1,6 +1,6 @@
 package io.atomix.utils.logging;
 
-import dev.confab.internal.raft.RateLimitedLog;
+import dev.confab.internal.text.RateLimitedLog;
 import dev.confab.internal.raft.engine.RaftThreads;
 import io.atomix.storage.StorageException;
 import java.lang.reflect.InvocationHandler;

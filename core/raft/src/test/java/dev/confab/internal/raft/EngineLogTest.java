@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.internal.journal.AcknowledgedPosition;
 import dev.confab.internal.journal.ForgetfulDisk;
+import dev.confab.internal.text.RateLimitedLog;
 import dev.confab.testing.LogCapture;
 import io.atomix.storage.StorageException;
 import io.atomix.utils.logging.ContextualLoggerFactory;

@@ -2,11 +2,12 @@ package dev.confab.internal.gossip.transport;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.text.Log;
-import java.time.Duration;
+import dev.confab.internal.text.RateLimitedLog;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
@@ -15,13 +16,9 @@ import java.util.function.LongSupplier;
  */
 public final class Rejections {
 
-    /** The pause between two lines of one reason. */
-    static final Duration LOG_PAUSE = Duration.ofMinutes(1);
-
     private static final Log LOG = Log.of(Rejections.class);
 
     private final PeerId node;
-    private final LongSupplier nanoTime;
     private final Map<Reason, Tally> tallies = new EnumMap<>(Reason.class);
 
     /** Why something was rejected. */
@@ -53,57 +50,35 @@ public final class Rejections {
         }
     }
 
-    private static final class Tally {
-
-        private long count;
-        private long untold;
-        private long lastNanos;
-    }
+    private record Tally(AtomicLong count, RateLimitedLog warnings) {}
 
     Rejections(PeerId node, LongSupplier nanoTime) {
         this.node = node;
-        this.nanoTime = nanoTime;
         for (Reason reason : Reason.values()) {
-            tallies.put(reason, new Tally());
+            tallies.put(reason, new Tally(new AtomicLong(), new RateLimitedLog(nanoTime)));
         }
     }
 
     /** @param detail what was wrong with this one; may be empty */
     void count(Reason reason, Object from, String detail) {
-        long untold = untold(reason);
-        if (untold > 0) {
-            LOG.warn(
-                    "[{}] rejected a {} from {}: {}{}; {} of this kind since this was last said",
-                    node,
-                    reason.what,
-                    from,
-                    detail.isEmpty() ? "" : detail + "; ",
-                    reason.text,
-                    untold);
-        }
-    }
-
-    /** How many there were since the last line, this one included; 0 where it is too early for another line. */
-    private synchronized long untold(Reason reason) {
         Tally tally = tallies.get(reason);
-        long now = nanoTime.getAsLong();
-        boolean isFirst = tally.count++ == 0;
-        tally.untold++;
-        if (!isFirst && now - tally.lastNanos < LOG_PAUSE.toNanos()) {
-            return 0;
-        }
-        long untold = tally.untold;
-        tally.untold = 0;
-        tally.lastNanos = now;
-        return untold;
+        tally.count.incrementAndGet();
+        tally.warnings.say(untold -> LOG.warn(
+                "[{}] rejected a {} from {}: {}{}; {} of this kind since this was last said",
+                node,
+                reason.what,
+                from,
+                detail.isEmpty() ? "" : detail + "; ",
+                reason.text,
+                untold));
     }
 
     /** How many of each kind there were; kinds that never were are left out. */
-    synchronized Map<String, Long> counts() {
+    Map<String, Long> counts() {
         Map<String, Long> counts = new TreeMap<>();
         tallies.forEach((reason, tally) -> {
-            if (tally.count > 0) {
-                counts.put(reason.label(), tally.count);
+            if (tally.count.get() > 0) {
+                counts.put(reason.label(), tally.count.get());
             }
         });
         return counts;

@@ -3,6 +3,7 @@ package dev.confab.internal.gossip.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.text.RateLimitedLog;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -27,7 +28,7 @@ final class RejectionsTest {
         rejections.count(Rejections.Reason.REPLAYED_DATAGRAM, "elsewhere", "");
         assertThat(log.lines()).hasSize(2);
 
-        nanos.addAndGet(Rejections.LOG_PAUSE.toNanos());
+        nanos.addAndGet(RateLimitedLog.PAUSE.toNanos());
         rejections.count(Rejections.Reason.MALFORMED_DATAGRAM, "somewhere", "");
 
         assertThat(log.lines()).hasSize(3).last().asString().contains("1000 of this kind");

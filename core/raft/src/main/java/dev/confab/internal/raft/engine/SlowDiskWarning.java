@@ -1,8 +1,8 @@
 package dev.confab.internal.raft.engine;
 
 import dev.confab.internal.journal.VoteFile;
-import dev.confab.internal.raft.RateLimitedLog;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.RateLimitedLog;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 

@@ -1,9 +1,9 @@
 package dev.confab.internal.raft.guard;
 
-import dev.confab.internal.raft.RateLimitedLog;
 import dev.confab.internal.raft.engine.RaftRequestType;
 import dev.confab.internal.raft.engine.RaftThreads;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.RateLimitedLog;
 import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.impl.RaftContext;
 import io.atomix.protocols.raft.protocol.AppendRequest;

@@ -1,11 +1,11 @@
 package dev.confab.internal.raft.guard;
 
 import dev.confab.internal.journal.Position;
-import dev.confab.internal.raft.RateLimitedLog;
 import dev.confab.internal.raft.engine.GuardedRaftContext;
 import dev.confab.internal.raft.storage.AcknowledgedPositionStore;
 import dev.confab.internal.raft.storage.RaftJournal;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.RateLimitedLog;
 import io.atomix.cluster.MemberId;
 import java.util.List;
 import java.util.Set;

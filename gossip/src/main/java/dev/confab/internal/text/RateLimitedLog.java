@@ -1,4 +1,4 @@
-package dev.confab.internal.raft;
+package dev.confab.internal.text;
 
 import java.time.Duration;
 import java.util.function.LongConsumer;
@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 /** A line of the log that may come many times a second: it is said at once, then once a minute with their number. Thread-safe. */
 public final class RateLimitedLog {
 
-    static final Duration PAUSE = Duration.ofMinutes(1);
+    public static final Duration PAUSE = Duration.ofMinutes(1);
 
     private final LongSupplier nanoTime;
     private long count;
