@@ -18,7 +18,7 @@ public final class RateLimitedLog {
         this.nextNanos = nanoTime.getAsLong();
     }
 
-    /** @param line called if it is due, with how many there were since the last one, this one included */
+    /** Calls the line if it is due, with how many there were since the last one, this one included. */
     public void say(LongConsumer line) {
         long due;
         synchronized (this) {

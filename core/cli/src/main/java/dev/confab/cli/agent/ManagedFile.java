@@ -9,13 +9,13 @@ import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One file of the agent: its options, the last values that it took, and why it does not take the present ones. Confined to one thread, but for {@link #reads}. */
@@ -55,9 +55,11 @@ final class ManagedFile {
         if (!octal.matches("0?[4-7][0-7]{2}")) {
             throw new IllegalArgumentException("--mode must let the owner read, in octal, such as 640; was " + octal);
         }
-        return Arrays.stream(PosixFilePermission.values())
-                .filter(one -> (Integer.parseInt(octal, 8) & (0400 >> one.ordinal())) != 0)
-                .collect(Collectors.toSet());
+        StringBuilder letters = new StringBuilder();
+        for (int bit = 0; bit < 9; bit++) {
+            letters.append((Integer.parseInt(octal, 8) & (0400 >> bit)) != 0 ? "rwx".charAt(bit % 3) : '-');
+        }
+        return PosixFilePermissions.fromString(letters.toString());
     }
 
     /** Computes the content for these values, or notes why there is none. Returns whether it differs from the last one. */

@@ -14,6 +14,8 @@ import java.util.Set;
 public record ResolvedText(String text, boolean isSecret) {
 
     /**
+     * Reads that key, in any spelling.
+     *
      * @param resolvePlaceholders whether placeholders and their escapes are resolved
      * @param keysRead takes the keys on which the result or the failure depends, in uniform spelling
      * @throws IllegalArgumentException if the key or one that it names has no value; the message quotes no secret
