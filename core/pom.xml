@@ -208,6 +208,7 @@
             <configuration>
               <sources>
                 <source>store/src/fixtures/java</source>
+                <source>raft/src/fixtures/java</source>
                 <source>node/src/fixtures/java</source>
               </sources>
             </configuration>

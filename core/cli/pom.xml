@@ -110,6 +110,7 @@
               <sources>
                 <source>../src/test/java</source>
                 <source>../store/src/fixtures/java</source>
+                <source>../raft/src/fixtures/java</source>
                 <source>../node/src/fixtures/java</source>
               </sources>
             </configuration>

@@ -1,8 +1,8 @@
 package dev.confab.faulttest.client;
 
 import dev.confab.Confab;
+import dev.confab.internal.raft.ForcedCompaction;
 import dev.confab.internal.raft.RaftLedger;
-import dev.confab.internal.raft.SnapshotNow;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
@@ -24,7 +24,7 @@ final class SnapshotTrigger {
     static void snapshot(Confab confab) {
         find(confab, RaftLedger.class).ifPresent(ledger -> {
             try {
-                SnapshotNow.take(ledger);
+                ForcedCompaction.start(ledger);
             } catch (RejectedExecutionException e) {
                 // it was closed meanwhile; its successor is found the next time
             }

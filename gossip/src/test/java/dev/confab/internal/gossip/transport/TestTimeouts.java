@@ -1,6 +1,5 @@
 package dev.confab.internal.gossip.transport;
 
-import dev.confab.internal.gossip.transport.TransportOptions.Builder;
 import java.time.Duration;
 
 /** Changes the timeouts of a transport, which are the same on every node in production. */
@@ -8,17 +7,17 @@ final class TestTimeouts {
 
     private TestTimeouts() {}
 
-    static Builder withHandshakeTimeout(Builder options, Duration timeout) {
+    static TransportOptions.Builder withHandshakeTimeout(TransportOptions.Builder options, Duration timeout) {
         options.handshakeTimeout = timeout;
         return options;
     }
 
-    static Builder withSilenceMax(Builder options, Duration max) {
+    static TransportOptions.Builder withSilenceMax(TransportOptions.Builder options, Duration max) {
         options.silenceMax = max;
         return options;
     }
 
-    static Builder withBackoff(Builder options, Duration min, Duration max) {
+    static TransportOptions.Builder withBackoff(TransportOptions.Builder options, Duration min, Duration max) {
         options.backoffMin = min;
         options.backoffMax = max;
         return options;
