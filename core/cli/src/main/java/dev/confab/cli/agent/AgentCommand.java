@@ -84,6 +84,9 @@ public final class AgentCommand extends ProgramCommand {
         return NodeRunner.untilSignal(isOnce ? ExitCode.REFUSED : ExitCode.DONE, () -> {
             AgentSettings settings = new AgentSettings(settingsWithFlags(), labels, isOnce);
             settings.ignored().forEach(name -> program().warn("confab agent does not use " + name));
+            if (unseal == null && !program().keyFiles().keys().isEmpty()) {
+                program().warn("an agent uses --key-file only with --unseal PREFIX");
+            }
             try (Confab confab = (Confab) NodeAccess.CONFAB.get().startForBeans(settings.options());
                     Agent agent = new Agent(confab, settings.namespace(), settings.files())) {
                 awaitValues(confab);

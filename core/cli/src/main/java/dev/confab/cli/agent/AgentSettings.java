@@ -43,6 +43,13 @@ final class AgentSettings {
                 .listen(new Address(LocalAddresses.towards(others).orElse("127.0.0.1"), 0).toString())
                 .label("application", namespace.substring(namespace.lastIndexOf('/') + 1));
         OptionTable.read(source, options, true);
+        List<String> mistyped = ignored().stream()
+                .filter(name -> ConnectionSettings.folded(name).startsWith("confabagent"))
+                .toList();
+        if (!mistyped.isEmpty()) { // a file would be written without its check
+            throw new IllegalArgumentException("an agent has no options " + mistyped
+                    + "; a file takes the names of the flags, see confab help agent");
+        }
         labels.forEach(options::label);
         // Leaders of all releases leave a command out of rollouts. See NodeMetadata.isAgent.
         options.label(Connection.LABEL, isOnce ? "confab-cli" : "confab-agent");

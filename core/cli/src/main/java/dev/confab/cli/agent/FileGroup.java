@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files that have the same reload command, or one file without any. They change together or not at all, since a certificate is
@@ -33,8 +35,9 @@ record FileGroup(List<ManagedFile> files) {
             hasChanged |= file.render(values);
         }
         if (hasChanged) {
+            RejectedException incomplete = onlyTogether(file -> !file.hasContent());
             for (ManagedFile file : files) {
-                file.install();
+                file.install(incomplete);
             }
             reload(files.stream().filter(file -> file.target().isReloadDue()).toList());
         }
@@ -47,15 +50,12 @@ record FileGroup(List<ManagedFile> files) {
         if (command == null || due.isEmpty()) {
             return;
         }
-        List<ManagedFile> rejected =
-                files.stream().filter(ManagedFile::isRejected).toList();
-        if (!rejected.isEmpty()) {
-            String reason =
-                    "the file changes only together with " + rejected.get(0).path() + ", which is rejected";
-            due.forEach(file -> file.reject(new RejectedException(null, reason)));
+        RejectedException other = onlyTogether(ManagedFile::isRejected);
+        if (other != null) {
+            due.forEach(file -> file.reject(other));
         }
         try {
-            if ((rejected.isEmpty() && tryReload(command, due)) || (restore(due) && tryReload(command, due))) {
+            if ((other == null && tryReload(command, due)) || (restore(due) && tryReload(command, due))) {
                 for (ManagedFile file : due) {
                     file.target().onReloaded();
                 }
@@ -63,6 +63,16 @@ record FileGroup(List<ManagedFile> files) {
         } catch (IOException e) {
             due.forEach(file -> file.reject(e));
         }
+    }
+
+    /** Returns null if no file has failed. */
+    private @Nullable RejectedException onlyTogether(Predicate<ManagedFile> hasFailed) {
+        return files.stream()
+                .filter(hasFailed)
+                .findFirst()
+                .map(file -> new RejectedException(
+                        null, "the file changes only together with " + file.path() + ", which is rejected"))
+                .orElse(null);
     }
 
     private static boolean tryReload(ShellCommand command, List<ManagedFile> due) throws InterruptedException {

@@ -13,4 +13,12 @@ public record FileOptions(
         @Nullable String reload,
         @Nullable Duration commandTimeout,
         @Nullable String mode,
-        boolean exposeSecrets) {}
+        boolean exposeSecrets) {
+
+    /** A properties file keeps blanks at the end of a line. */
+    public FileOptions {
+        to = to == null ? null : to.strip();
+        key = key == null ? null : key.strip();
+        mode = mode == null ? null : mode.strip();
+    }
+}

@@ -81,8 +81,12 @@ final class ManagedFile {
         return !Arrays.equals(before, content);
     }
 
-    /** Checks and writes that content, or notes why not. */
-    void install() throws InterruptedException {
+    boolean hasContent() {
+        return content != null;
+    }
+
+    /** Checks and writes that content, or notes why not. With an objection, the file must have that content already. */
+    void install(@Nullable RejectedException objection) throws InterruptedException {
         if (content == null) {
             return;
         }
@@ -91,6 +95,9 @@ final class ManagedFile {
             target = target.followLinks(path);
             target.deleteTemporaries();
             if (!target.hasContent(content)) {
+                if (objection != null) {
+                    throw objection;
+                }
                 requirePrivacy();
                 target.replace(content, check, reload != null);
                 Log.of(Agent.class).info("wrote {}", path);
@@ -128,7 +135,7 @@ final class ManagedFile {
     /** The first reason stays. */
     void reject(Exception cause) {
         String reason = "the file cannot be replaced (" + cause
-                + "); the agent must own it, be in its group, and be able to write its directory";
+                + "); its directory must exist and be writable, and the agent must own the file and be in its group";
         if (rejection == null) {
             rejection = cause instanceof RejectedException own ? own : new RejectedException(null, reason);
         }

@@ -91,7 +91,7 @@ final class AgentRuleTest {
         Layers layers = new Layers(List.of(), List.of(AgentBench.NAMESPACE, "prod/acme", "prod", "global"));
         LayeredValues values = LayeredValues.of(layers, reads.keyring(), reads.stableState());
         fresh.render(values);
-        fresh.install();
+        fresh.install(null);
         return fresh.finish(values).isEmpty() && !bench.read("fresh.yaml").contains("crash");
     }
 

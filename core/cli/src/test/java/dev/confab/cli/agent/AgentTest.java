@@ -2,6 +2,7 @@ package dev.confab.cli.agent;
 
 import static dev.confab.cli.agent.AgentBench.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
@@ -177,6 +178,21 @@ final class AgentTest {
 
         // then
         assertThat(bench.read("loaded").lines()).containsOnly("first", "second").endsWith("second");
+    }
+
+    @Test
+    void shouldWriteNoFileOfAPairWhileAKeyIsMissing() {
+        bench.follow(bench.files(List.of("to=~/conf ", KEY, RELOAD), List.of("to=~/other", "key=other", RELOAD)));
+        assertThat(home).isEmptyDirectory();
+
+        assertThat(bench.put("other", "1")).isEmpty();
+
+        assertThat(bench.read("loaded")).isEqualTo("first\n");
+    }
+
+    @Test
+    void shouldRefuseAMistypedOption() {
+        assertThatThrownBy(() -> bench.files(List.of(TO, KEY, "chek=true"))).hasMessageContaining("files[0].chek");
     }
 
     @Test
