@@ -30,8 +30,6 @@ class LayeringTest {
                         "core/node",
                         "core/http",
                         "core/spring",
-                        "core/quarkus",
-                        "core/quarkus-deployment",
                         "core/cli",
                         "examples",
                         "benchmarks")

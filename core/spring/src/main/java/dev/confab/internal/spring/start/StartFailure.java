@@ -1,7 +1,6 @@
 package dev.confab.internal.spring.start;
 
 import dev.confab.Confab;
-import dev.confab.internal.framework.Culprits;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.seal.WithheldException;
 import dev.confab.internal.settings.BeanRejections;
@@ -98,7 +97,7 @@ public final class StartFailure {
     }
 
     private void explain(List<String> causes) {
-        Culprits culprits = new Culprits(confab, source.getSource(), source.values(), causes);
+        Culprits culprits = new Culprits(confab, source, causes, candidates);
         String details = causes.stream().anyMatch(secrets::isSecret)
                 ? ""
                 : "\n\n" + NestedExceptionUtils.getMostSpecificCause(failure);
@@ -119,7 +118,7 @@ public final class StartFailure {
             LOG.warn("the start failed: {}", secrets.masked(failure.toString()));
         }
         if (!read.isEmpty()) {
-            Culprits culprits = new Culprits(confab, source.getSource(), source.values(), read);
+            Culprits culprits = new Culprits(confab, source, read, candidates);
             LOG.error("the start failed at bean {}, which reads {}", bean, culprits.describe());
         }
         if (BindFailure.chain(failure).stream()

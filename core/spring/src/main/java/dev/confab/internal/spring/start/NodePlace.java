@@ -1,4 +1,4 @@
-package dev.confab.internal.framework;
+package dev.confab.internal.spring.start;
 
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.local.LocalAddresses;

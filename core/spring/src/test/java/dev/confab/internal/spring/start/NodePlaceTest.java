@@ -1,4 +1,4 @@
-package dev.confab.internal.framework;
+package dev.confab.internal.spring.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.confab.internal.framework;
+package dev.confab.internal.spring.actuator;
 
 import dev.confab.Confab;
 import dev.confab.Status;
