@@ -109,6 +109,7 @@ final class AgentNginxTest {
     private static String configuration(String answer) {
         return """
                 daemon off;
+                user root; # counts only for root, and the default group may not exist
                 pid nginx.pid;
                 events {}
                 http {
