@@ -70,6 +70,13 @@ final class ManagedFile {
             content = options.key() == null
                     ? rendering.ofAll(ConfigFormat.of(path), options.quote())
                     : rendering.ofKey(options.key(), options.resolve());
+            if (secretKey == null && rendering.secretKey() != null && hasTypes()) {
+                Log.of(Agent.class)
+                        .warn(
+                                "{} gets sealed values such as {} as text, also numbers and booleans; keep those in a layer that is not sealed, or give --quote",
+                                path,
+                                rendering.secretKey());
+            }
             secretKey = rendering.secretKey();
             keysRead = rendering.keysRead();
         } catch (RejectedException e) {
@@ -79,6 +86,10 @@ final class ManagedFile {
             keysRead = rendering.keysRead();
         }
         return !Arrays.equals(before, content);
+    }
+
+    private boolean hasTypes() {
+        return options.key() == null && !options.quote() && ConfigFormat.of(path) != ConfigFormat.PROPERTIES;
     }
 
     boolean hasContent() {
