@@ -1,5 +1,8 @@
 package dev.confab.internal.gossip.transport;
 
+import dev.confab.internal.text.Log;
+import dev.confab.internal.text.RateLimitedLog;
+import dev.confab.internal.text.Shortage;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -10,7 +13,10 @@ import java.util.function.Consumer;
 /** A TCP port that stays bound if an accept fails. Netty's closes after an {@code Error}, and peers take a refusal for a stopped node. */
 public final class ListeningChannel extends NioServerSocketChannel {
 
+    private static final Log LOG = Log.of(ListeningChannel.class);
     private static final long PAUSE_MILLIS = 100;
+
+    private final RateLimitedLog warnings = new RateLimitedLog(System::nanoTime);
 
     public ListeningChannel(Consumer<Throwable> onFailure) {
         pipeline().addLast(new ChannelInboundHandlerAdapter() {
@@ -28,7 +34,14 @@ public final class ListeningChannel extends NioServerSocketChannel {
                     var unused = eventLoop().schedule(resume, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
                     config().setAutoRead(false);
                 }
-                onFailure.accept(failure);
+                if (failure instanceof IOException
+                        && Shortage.of(failure) == null) { // the system's text may be translated
+                    String line = "cannot accept connections at {}: {}; check the limit of open files (ulimit -n){}";
+                    warnings.say(count ->
+                            LOG.warn(line, localAddress(), failure.getMessage(), RateLimitedLog.suffix(count)));
+                } else {
+                    onFailure.accept(failure);
+                }
             }
         });
     }
