@@ -100,6 +100,11 @@ final class BroadcastEndpoint implements BroadcastHost, CertificateTrust.Results
         return broadcast.isWaiting() ? 0 : Steppable.NEVER;
     }
 
+    /** See {@link Broadcast#links}. */
+    List<PeerId> treeLinks() {
+        return broadcastTree().size() - 1 <= BroadcastTree.DIRECT_MAX ? living() : broadcast.links();
+    }
+
     /** Pushes entries that were committed here, in their order: as few messages as their size allows. */
     void publish(List<Entry> entries) {
         List<Entry> together = new ArrayList<>();

@@ -14,25 +14,34 @@ final class DatagramReachability {
     /** How long connections are used instead. */
     static final Duration PAUSE = Duration.ofMinutes(1);
 
+    private boolean isWorking;
     private int unanswered;
     private boolean isPaused;
     private long pausedNanos;
 
     boolean maySend(long nowNanos) {
         if (isPaused && nowNanos - pausedNanos >= PAUSE.toNanos()) {
-            heard();
+            unanswered = 0;
+            isPaused = false;
         }
         return !isPaused;
     }
 
     void probed(long nowNanos) {
         if (++unanswered > UNANSWERED_MAX) {
+            isWorking = false;
             isPaused = true;
             pausedNanos = nowNanos;
         }
     }
 
+    /** Whether a datagram has come, and no pause began since. */
+    boolean isWorking() {
+        return isWorking;
+    }
+
     void heard() {
+        isWorking = true;
         unanswered = 0;
         isPaused = false;
     }

@@ -41,6 +41,7 @@ public final class Gossip implements Steppable {
     private final MembershipEndpoint membership;
     private final VoterFinder voterFinder;
     private final BroadcastEndpoint broadcast;
+    private final IdleConnections idleConnections;
     private volatile boolean isOpen;
 
     /** The last peer that reported another epoch. It may be of another cluster, which a datagram does not show and a connection does. */
@@ -72,6 +73,7 @@ public final class Gossip implements Steppable {
         this.voterFinder = new VoterFinder(transport, membership, gossipMessenger);
         this.broadcast =
                 new BroadcastEndpoint(entries, transport, membership, voterFinder, gossipMessenger, random, listener);
+        this.idleConnections = new IdleConnections(gossipMessenger, membership, voterFinder, broadcast);
     }
 
     /** Begins to hear what others say; the listener must be ready by now. Call it once. */
@@ -91,6 +93,7 @@ public final class Gossip implements Steppable {
             membership.onTick();
             voterFinder.onTick();
             broadcast.onTick();
+            idleConnections.onTick();
         }
     }
 
@@ -252,7 +255,13 @@ public final class Gossip implements Steppable {
         if (isOpen && isEarlierTwin(hello)) {
             gossipMessenger.run(() -> stepAside(hello));
         }
-        return membership.refuse(hello, address -> transport.state(address) == ConnectionState.CONNECTED);
+        return membership.refuse(hello, this::isConnected);
+    }
+
+    /** A voter closes its idle connection to a follower, but the follower keeps its own. */
+    private boolean isConnected(Address peer) {
+        return transport.state(peer) == ConnectionState.CONNECTED
+                || transport.failures().filter(known -> known.hasInbound(peer)).isPresent();
     }
 
     /** By their starts, which hellos name: the incarnations in the table are raised when records contradict each other. */

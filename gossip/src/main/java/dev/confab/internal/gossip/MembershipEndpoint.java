@@ -41,6 +41,7 @@ final class MembershipEndpoint {
     private final VoterProtection protection;
     private final Membership membership;
     private final MembershipEvents events;
+    private final DeathLog deaths;
     private final DatagramReachability datagrams = new DatagramReachability();
 
     /** When the discovery last listed an address. */
@@ -67,8 +68,9 @@ final class MembershipEndpoint {
             GossipListener listener) {
         this.gossipMessenger = gossipMessenger;
         this.protection = new VoterProtection(gossipMessenger.transport(), System::currentTimeMillis);
+        this.deaths = new DeathLog(self.id(), gossipMessenger::nanoTime);
         this.events = new MembershipEvents(
-                self, entries, age, listener, protection, gossipMessenger.transport(), this::sayHelloTo);
+                self, entries, age, listener, protection, gossipMessenger.transport(), deaths, this::sayHelloTo);
         this.membership = new Membership(self, options, events, random);
     }
 
@@ -83,6 +85,7 @@ final class MembershipEndpoint {
 
     void onTick() {
         membership.onTick(gossipMessenger.nanoTime()).forEach(this::send);
+        deaths.onTick();
     }
 
     long nanosUntilDue() {
@@ -118,6 +121,11 @@ final class MembershipEndpoint {
 
     long roundTripNanos() {
         return membership.roundTripNanos();
+    }
+
+    /** Whether probes go by datagrams. If not, each peer needs a connection in turn. */
+    boolean hasDatagrams() {
+        return datagrams.isWorking();
     }
 
     /** Whether this node votes. */
@@ -184,7 +192,10 @@ final class MembershipEndpoint {
         return CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new));
     }
 
-    /** What answers to one that came by a connection goes back by one: its sender may hear no datagrams. */
+    /**
+     * What answers to one that came by a connection goes back by one: its sender may hear no datagrams. But a node that is short of
+     * processor time opens none for that, since everybody probes it that way.
+     */
     private void onMessage(Hello from, MembershipMessage message, boolean isDatagram, HeadListener heads) {
         if (gossipMessenger.isSilent()) {
             return;
@@ -193,9 +204,13 @@ final class MembershipEndpoint {
             datagrams.heard();
         }
         Member sender = new Member(from.node(), from.advertised(), from.incarnation());
+        boolean mayAnswerByDatagram = isDatagram
+                || (membership.isShort()
+                        && gossipMessenger.transport().state(from.advertised()).isUntried());
         membership
                 .onMessage(sender, message, gossipMessenger.nanoTime())
-                .forEach(out -> send(isDatagram || !out.to().equals(from.advertised()) ? out : out.byConnection()));
+                .forEach(out ->
+                        send(mayAnswerByDatagram || !out.to().equals(from.advertised()) ? out : out.byConnection()));
         events.takeHeads().forEach(told -> heads.onHead(from, told.from(), told.head()));
     }
 

@@ -28,6 +28,7 @@ final class MembershipEvents implements MembershipHost {
     private final GossipListener listener;
     private final VoterProtection protection;
     private final Transport transport;
+    private final DeathLog deaths;
     private final Consumer<Member> sayHello;
     private final List<HeardHead> heads = new ArrayList<>();
     private long changes;
@@ -42,6 +43,7 @@ final class MembershipEvents implements MembershipHost {
             GossipListener listener,
             VoterProtection protection,
             Transport transport,
+            DeathLog deaths,
             Consumer<Member> sayHello) {
         this.self = self;
         this.entries = entries;
@@ -49,6 +51,7 @@ final class MembershipEvents implements MembershipHost {
         this.listener = listener;
         this.protection = protection;
         this.transport = transport;
+        this.deaths = deaths;
         this.sayHello = sayHello;
     }
 
@@ -119,17 +122,13 @@ final class MembershipEvents implements MembershipHost {
 
     @Override
     public void onFailed(Member member) {
-        log.warn(
-                "[{}] {} at {} does not answer any more; it comes back by itself if it lives",
-                self.id(),
-                member.id(),
-                member.address());
+        deaths.onFailed(member);
         changed(PeerChange.FAILED, member);
     }
 
     @Override
     public void onReturned(Member member) {
-        log.info("[{}] {} at {} is back", self.id(), member.id(), member.address());
+        deaths.onReturned(member);
         changed(PeerChange.CAME_BACK, member);
     }
 

@@ -1,10 +1,8 @@
 package dev.confab.internal.gossip;
 
-import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
-import dev.confab.internal.gossip.transport.ConnectionState;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.TransportException;
@@ -45,16 +43,11 @@ public final class Survey implements Steppable {
     /** A round ends this long after its last request, even if an {@code Error} has lost an answer or its timeout. */
     private static final long ROUND_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
-    /** How long connections that were opened for a question wait for the next. */
-    private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(30);
-
     private final PeerId self;
     private final Transport transport;
     private final Executor loop;
     private final LongSupplier nanoTime;
     private final List<Round> rounds = new ArrayList<>();
-    private final Set<Address> opened = new HashSet<>();
-    private long lastRequestNanos;
 
     /** Takes the answers to a question, on the loop. */
     @FunctionalInterface
@@ -108,15 +101,11 @@ public final class Survey implements Steppable {
     public void onTick() {
         List.copyOf(rounds).forEach(Round::onTick);
         rounds.removeIf(round -> round.done.isDone());
-        if (!opened.isEmpty() && nanoTime.getAsLong() - lastRequestNanos >= LINGER_NANOS) {
-            opened.forEach(transport::disconnect);
-            opened.clear();
-        }
     }
 
     @Override
     public long nanosUntilDue() {
-        long nanos = opened.isEmpty() ? NEVER : lastRequestNanos + LINGER_NANOS - nanoTime.getAsLong();
+        long nanos = NEVER;
         for (Round round : rounds) {
             nanos = Math.min(nanos, round.unasked.isEmpty() ? round.endNanos - nanoTime.getAsLong() : 0);
         }
@@ -144,23 +133,15 @@ public final class Survey implements Steppable {
 
         void onTick() {
             for (int i = 0; i < REQUESTS_PER_TICK && !unasked.isEmpty(); i++) {
-                lastRequestNanos = nanoTime.getAsLong();
-                endNanos = lastRequestNanos + ROUND_NANOS_MAX;
-                send(unasked.remove());
+                endNanos = nanoTime.getAsLong() + ROUND_NANOS_MAX;
+                send(unasked.remove().member());
             }
             if (unasked.isEmpty() && nanoTime.getAsLong() - endNanos >= 0) {
                 done.complete(Set.copyOf(outdated));
             }
         }
 
-        /** Connections to voters stay open: writes may come to use them. */
-        private void send(MemberView view) {
-            Member node = view.member();
-            if (!view.isVoter()
-                    && !node.id().equals(self)
-                    && transport.state(node.address()) == ConnectionState.DISCONNECTED) {
-                opened.add(node.address());
-            }
+        private void send(Member node) {
             byte[] payload = WireWriter.create()
                     .writeString(node.id().name())
                     .writeRaw(question)

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ public final class Broadcast {
     private final Puller puller;
     private final PullAnswers answers;
     private final @Nullable FollowerMessages followers;
+    private @Nullable PeerId parent;
 
     /** @param random numbers the requests and chooses whom to ask */
     public Broadcast(EntryLog log, BroadcastHost host, BroadcastOptions options, Random random) {
@@ -119,6 +121,7 @@ public final class Broadcast {
         BroadcastMessage content = message instanceof BroadcastMessage.Signed signed ? signed.message() : message;
         if (content instanceof BroadcastMessage.Push push
                 && !push.forwardScope().hasEnded()) {
+            parent = from.node();
             headAnnouncer.confirm(from.node());
         }
         if (message instanceof BroadcastMessage.News told) {
@@ -152,6 +155,14 @@ public final class Broadcast {
     public void onRefused(PeerId peer, long nowNanos) {
         pushPeers.refused(peer);
         puller.onRefused(peer, nowNanos);
+    }
+
+    /** The peers that this node is likely to send to at the next commit. */
+    public List<PeerId> links() {
+        List<PeerId> links = new ArrayList<>(host.broadcastTree().lazyLinks(host.self()));
+        links.addAll(pusher.children());
+        Optional.ofNullable(parent).ifPresent(links::add);
+        return links;
     }
 
     EarlyEntries early() {

@@ -28,6 +28,7 @@ final class Pusher {
     private final RecentSignatures signatures;
     private final @Nullable VoterTrust trust;
     private ForwardQueue.@Nullable Batch beingSigned;
+    private List<PeerId> children = List.of();
 
     Pusher(
             ForwardQueue queue,
@@ -58,6 +59,11 @@ final class Pusher {
         return out;
     }
 
+    /** The receivers of the last push. */
+    List<PeerId> children() {
+        return children;
+    }
+
     /** Sends the batch that was being signed; unsigned if signing failed. */
     List<OutgoingBroadcast> onSigned(byte @Nullable [] signature, long nowNanos) {
         ForwardQueue.Batch batch = Objects.requireNonNull(beingSigned);
@@ -85,6 +91,7 @@ final class Pusher {
     }
 
     private List<OutgoingBroadcast> send(ForwardQueue.Batch batch, ForwardTargets share, long nowNanos) {
+        children = share.to().isEmpty() ? children : share.to();
         if (!share.to().isEmpty() && isOnlyAnnounced(batch)) {
             return List.of(new OutgoingBroadcast(share.to(), new BroadcastMessage.News(batch.lastHead())));
         }

@@ -25,6 +25,7 @@ final class AntiEntropy {
 
     private final MemberStates memberStates;
     private final PiggybackBatch piggybackBatch;
+    private long nextSketchNanos;
     private long windowEndNanos;
     private int sentInWindow;
 
@@ -33,12 +34,18 @@ final class AntiEntropy {
         this.piggybackBatch = piggybackBatch;
     }
 
-    /** Compares the tables where the probe says how the other's is, or where its sender is unknown here. */
+    /**
+     * Compares the tables where the probe says how the other's is, or where its sender is unknown here. In an
+     * overload all tables differ and each comparison opens two connections, so only newcomers get one at once.
+     */
     void onProbe(Member from, @Nullable TableDigest digest, ClockReading at) {
         boolean isOther = digest == null
                 ? memberStates.table().get(from.id()) == null
                 : !digest.equals(memberStates.table().digest());
-        if (isOther && mayServe(at)) {
+        boolean isNewcomer = digest == null || digest.count() == 1;
+        if (isOther && (isNewcomer || at.livedNanos() >= nextSketchNanos) && mayServe(at)) {
+            nextSketchNanos =
+                    at.livedNanos() + (memberStates.overload().patience() - 1) * MembershipOptions.PROBE_INTERVAL_NANOS;
             piggybackBatch.send(from.address(), memberStates.table().sketch());
             if (digest != null && digest.count() == 1) {
                 sendVanished(from, at);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Probes one peer per interval; where no answer comes within the timeout, probes it by a connection as well and asks a few
  * others to probe it, and at the end of the interval suspects it (SWIM §3.1, §4.3). Interval and timeout stretch with {@link
- * LocalHealth}. Confined to the node loop.
+ * LocalHealth}; in an {@link Overload}, only the wait for an answer does. Confined to the node loop.
  */
 final class FailureDetector {
 
@@ -38,7 +38,10 @@ final class FailureDetector {
 
     /** When it asks for help or probes the next peer, in lived time. */
     long dueNanos() {
-        return current != null && current.mayNeedHelp() ? current.helpAtNanos : nextRoundNanos;
+        if (current == null || current.isAnswered) {
+            return nextRoundNanos;
+        }
+        return current.hasAskedForHelp ? current.endNanos : current.helpAtNanos;
     }
 
     void onTick(ClockReading at) {
@@ -48,7 +51,7 @@ final class FailureDetector {
         if (current != null && current.isDueForHelp(at)) {
             askForHelp(current);
         }
-        if (at.livedNanos() >= nextRoundNanos) {
+        if (at.livedNanos() >= dueNanos()) {
             if (current != null) {
                 conclude(current, at);
             }
@@ -91,8 +94,11 @@ final class FailureDetector {
         Optional<PeerId> target =
                 memberStates.turn().next(() -> memberStates.table().rows().keySet(), memberStates::isLivingPeer);
         target.map(memberStates.table()::get).ifPresent(row -> {
-            long helpAt = at.livedNanos() + memberStates.health().scaled(options.probeTimeoutNanos());
-            current = new Round(row.member().id(), random.nextLong(), at.nowNanos(), helpAt);
+            long patience = Math.max(
+                    memberStates.health().scaled(1), memberStates.overload().patience());
+            long helpAt = at.livedNanos() + patience * options.probeTimeoutNanos();
+            long end = at.livedNanos() + patience * MembershipOptions.PROBE_INTERVAL_NANOS;
+            current = new Round(row.member().id(), random.nextLong(), at.nowNanos(), helpAt, end);
             piggybackBatch.probe(row.member(), current.number, isWithDigest);
         });
     }
@@ -100,7 +106,7 @@ final class FailureDetector {
     private void askForHelp(Round round) {
         round.hasAskedForHelp = true;
         Optional.ofNullable(memberStates.table().get(round.target))
-                .ifPresent(row -> piggybackBatch.probeByConnection(row.member(), round.number));
+                .ifPresent(row -> piggybackBatch.probeByConnection(row.member(), round.number, false));
         List<PeerId> helpers = memberStates
                 .turn()
                 .pick(MembershipOptions.HELPERS, peer -> memberStates.isLivingPeer(peer) && !peer.equals(round.target));
@@ -130,15 +136,17 @@ final class FailureDetector {
         private final long number;
         private final long beganNanos;
         private final long helpAtNanos;
+        private final long endNanos;
         private final Set<PeerId> silentHelpers = new HashSet<>();
         private boolean hasAskedForHelp;
         private boolean isAnswered;
 
-        private Round(PeerId target, long number, long beganNanos, long helpAtNanos) {
+        private Round(PeerId target, long number, long beganNanos, long helpAtNanos, long endNanos) {
             this.target = target;
             this.number = number;
             this.beganNanos = beganNanos;
             this.helpAtNanos = helpAtNanos;
+            this.endNanos = endNanos;
         }
 
         private boolean mayNeedHelp() {

@@ -36,6 +36,11 @@ final class IndirectProbes {
         return !underWay.isEmpty();
     }
 
+    /** When the first wait is over, in lived time. */
+    long dueNanos() {
+        return areWaiting() ? underWay.values().iterator().next().nackAtNanos() : Long.MAX_VALUE;
+    }
+
     /** Probes the target at the address that is known here: nobody makes this node dial where it knows nobody. */
     void onRequest(Member asker, long askersNumber, PeerId target, ClockReading at) {
         MemberView row = memberStates.table().get(target);

@@ -22,6 +22,7 @@ final class MemberStates {
     private final ProbeOrder turn;
     private final UpdateQueue news = new UpdateQueue();
     private final LocalHealth health = new LocalHealth();
+    private final Overload overload = new Overload();
     private final Map<PeerId, Suspicion> suspicions = new HashMap<>();
     private final Random random;
     private volatile Member self;
@@ -51,6 +52,10 @@ final class MemberStates {
 
     LocalHealth health() {
         return health;
+    }
+
+    Overload overload() {
+        return overload;
     }
 
     ProbeOrder turn() {
@@ -132,7 +137,7 @@ final class MemberStates {
     void expireSuspicions(ClockReading at) {
         List<Member> over = new ArrayList<>();
         suspicions.forEach((id, suspicion) -> {
-            MemberView row = suspicion.isOver(at.livedNanos()) ? table.get(id) : null;
+            MemberView row = suspicion.isOver(at.livedNanos(), overload.patience()) ? table.get(id) : null;
             if (row != null) {
                 over.add(row.member());
             }
@@ -250,8 +255,10 @@ final class MemberStates {
         if (before == null || before.state() == MemberState.LEFT) {
             host.onJoined(now);
         } else if (before.state() == MemberState.DEAD) {
+            overload.onWrongAccusation();
             host.onReturned(now);
         } else if (before.state() == MemberState.SUSPECT && heard.accuser() == null) {
+            overload.onWrongAccusation();
             host.onRecovered(now);
         }
         if (heard.accuser() != null) {

@@ -32,7 +32,7 @@ import java.util.function.Predicate;
  * 1 / (1 - e⁻¹) = 1.6 intervals on average (SWIM §3.2) and the second within about one more; it fails after one interval. The
  * suspicion lasts max(3, log10 N) to twice as many intervals, 3.3 to 6.6 at N = 2,000, and nearer to the former, for others
  * confirm it meanwhile. News reach all in about log₄ N + 2 tellings of 1/5 interval each. In all 1.6 + 1 + 4.5 + 1.5 intervals,
- * under 10 s with one per second, and no part of it grows faster than log N.
+ * under 10 s with one per second, and no part of it grows faster than log N. In an {@link Overload} it takes longer.
  *
  * <p><b>What it costs</b> when nothing happens: one probe and one answer each second, sent and received, of about 60 bytes, and
  * every fifth probe with 13 more. With 100 bytes around each, for its seal and its way through the network, that is 320 bytes per
@@ -97,6 +97,11 @@ public final class Membership {
         return roundTrips.nanos();
     }
 
+    /** Whether this node is short of processor time; see {@link Overload}. */
+    public boolean isShort() {
+        return memberStates.overload().isShort();
+    }
+
     /** Call it when it is due, see {@link #nanosUntilDue}. A delay of more than 250 ms counts as no more than that. */
     public List<OutgoingMessage<MembershipMessage>> onTick(long nowNanos) {
         ClockReading at = moment(nowNanos);
@@ -119,20 +124,16 @@ public final class Membership {
 
     /**
      * How long the caller may sleep if no message comes: until a second after the last tick at most. That sleep is not taken for a pause.
-     * Zero while a peer is suspected or probed for another node; then tick every few tens of milliseconds.
      */
     public long nanosUntilDue(long nowNanos) {
         if (hasLeft()) {
             return Long.MAX_VALUE;
         }
-        if (isAnyPeerInDoubt()) {
-            return 0;
-        }
         long news = memberStates.news().isEmpty() ? Long.MAX_VALUE : nextNewsNanos;
         long due = Math.min(
                 Math.min(news, pauseRecovery.dueNanos()), Math.min(detector.dueNanos(), partitionHealer.dueNanos()));
         long latest = Math.min(nextForgetNanos, lastTickNanos + PauseTolerantClock.REST_MAX_NANOS);
-        return time.planSleep(Math.min(due, latest), nowNanos, isResting());
+        return time.planSleep(Math.min(Math.min(due, latest), indirectProbes.dueNanos()), nowNanos, isResting());
     }
 
     /**
@@ -215,15 +216,13 @@ public final class Membership {
 
     /** No timeout runs, so nobody is wronged if this node is stepped late. */
     private boolean isResting() {
-        return !detector.isWaiting() && !isAnyPeerInDoubt();
-    }
-
-    private boolean isAnyPeerInDoubt() {
-        return indirectProbes.areWaiting() || memberStates.hasSuspects();
+        return !detector.isWaiting() && !indirectProbes.areWaiting() && !memberStates.hasSuspects();
     }
 
     private ClockReading moment(long nowNanos) {
-        return new ClockReading(nowNanos, time.at(nowNanos, isResting()));
+        ClockReading at = new ClockReading(nowNanos, time.at(nowNanos, isResting()));
+        memberStates.overload().onStep(at.livedNanos(), time.wasLate());
+        return at;
     }
 
     private boolean hasLeft() {
@@ -298,7 +297,8 @@ public final class Membership {
 
     private void tellNews(ClockReading at) {
         if (at.livedNanos() >= nextNewsNanos && !memberStates.news().isEmpty()) {
-            nextNewsNanos = at.livedNanos() + MembershipOptions.NEWS_INTERVAL_NANOS;
+            long slowdown = memberStates.overload().slowdown();
+            nextNewsNanos = at.livedNanos() + slowdown * MembershipOptions.NEWS_INTERVAL_NANOS;
             memberStates
                     .turn()
                     .pick(MembershipOptions.NEWS_FANOUT, memberStates::isLivingPeer)

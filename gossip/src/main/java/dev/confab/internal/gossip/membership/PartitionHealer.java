@@ -28,6 +28,9 @@ final class PartitionHealer {
     /** How many are probed at once by a node that knows nobody. */
     private static final int AT_ONCE_MAX = Seed.SEEDS_MAX;
 
+    /** About how many nodes look for one dead member in each interval. All of a large fleet would keep a slow one from recovering. */
+    private static final int SEEKERS = 10;
+
     private final MemberStates memberStates;
     private final PiggybackBatch piggybackBatch;
     private final Random random;
@@ -110,8 +113,8 @@ final class PartitionHealer {
         int choice = choices == 0 ? 0 : random.nextInt(choices);
         if (choice < unheard.size()) {
             ask(unheard.get(choice), nowNanos);
-        } else if (choices > 0) {
-            piggybackBatch.probeByConnection(dead.get(choice - unheard.size()), random.nextLong());
+        } else if (choices > 0 && random.nextInt(memberStates.table().living()) < SEEKERS * dead.size()) {
+            piggybackBatch.probeByConnection(dead.get(choice - unheard.size()), random.nextLong(), true);
         }
     }
 

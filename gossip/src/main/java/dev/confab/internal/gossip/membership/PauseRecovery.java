@@ -36,7 +36,9 @@ final class PauseRecovery {
         return left > 0 ? nextNanos : Long.MAX_VALUE;
     }
 
+    /** Stops if the pause was part of a shortage, which more probes would make worse. */
     void onTick(ClockReading at) {
+        left = memberStates.overload().isShort() ? 0 : left;
         if (left > 0 && at.livedNanos() >= nextNanos) {
             left--;
             nextNanos = at.livedNanos() + MembershipOptions.NEWS_INTERVAL_NANOS;

@@ -23,8 +23,12 @@ final class PauseTolerantClock {
     /** A planned sleep that ends this late counts as unplanned. */
     private static final long LATE_MAX_NANOS = 500_000_000L;
 
+    /** A CPU limit alone stops a process for less than this: its period is 100 ms. */
+    private static final long LATE_NANOS = 150_000_000L;
+
     private boolean isStarted;
     private boolean hasPaused;
+    private boolean wasLate;
     private long lastNanos;
     private long livedNanos;
     private long plannedSleepNanos;
@@ -39,6 +43,7 @@ final class PauseTolerantClock {
         isStarted = true;
         lastNanos = nowNanos;
         hasPaused |= step >= PAUSE_NANOS && step - plannedSleepNanos >= LATE_MAX_NANOS;
+        wasLate = step - Math.max(0, plannedSleepNanos) >= LATE_NANOS;
         plannedSleepNanos = 0;
         livedNanos += Math.min(Math.max(0, step), isRested ? REST_MAX_NANOS + STEP_MAX_NANOS : STEP_MAX_NANOS);
         return livedNanos;
@@ -49,6 +54,11 @@ final class PauseTolerantClock {
         long since = isStarted ? nowNanos - lastNanos : 0;
         plannedSleepNanos = Math.min(dueNanos - livedNanos, isResting ? REST_MAX_NANOS : WAIT_MAX_NANOS);
         return hasPaused ? 0 : plannedSleepNanos - since;
+    }
+
+    /** Whether the last step came so late that this node may be short of processor time. */
+    boolean wasLate() {
+        return wasLate;
     }
 
     /** Whether this node has stood still since the last call. */

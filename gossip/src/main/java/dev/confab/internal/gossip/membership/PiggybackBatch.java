@@ -39,15 +39,17 @@ final class PiggybackBatch {
     }
 
     void probe(Member to, long number, boolean isWithDigest) {
-        TableDigest digest = isWithDigest ? memberStates.table().digest() : null;
-        send(to.address(), new Probe(number, probePayload(), digest, newsFor(to.id())));
+        send(to.address(), probeOf(to, number, isWithDigest));
     }
 
     /** A probe by a connection: one that went as a datagram may be lost, or all datagrams are. */
-    void probeByConnection(Member to, long number) {
-        out.add(new OutgoingMessage<>(
-                to.address(),
-                new Probe(number, probePayload(), memberStates.table().digest(), newsFor(to.id()))));
+    void probeByConnection(Member to, long number, boolean isWithDigest) {
+        out.add(new OutgoingMessage<>(to.address(), probeOf(to, number, isWithDigest)));
+    }
+
+    private Probe probeOf(Member to, long number, boolean isWithDigest) {
+        TableDigest digest = isWithDigest ? memberStates.table().digest() : null;
+        return new Probe(number, probePayload(), digest, newsFor(to.id()));
     }
 
     void ack(Member to, long number, ClockReading at) {
@@ -80,9 +82,9 @@ final class PiggybackBatch {
         }
     }
 
-    /** Tells a node one thing, beside the news; by a connection, for it is told once. */
+    /** Tells a node one thing, beside the news. It may be lost: a connection for each would cost most when many are accused. */
     void word(Address to, Update update) {
-        out.add(new OutgoingMessage<>(to, new Updates(List.of(update))));
+        send(to, new Updates(List.of(update)));
     }
 
     void send(Address to, MembershipMessage message) {

@@ -44,8 +44,8 @@ final class Suspicion {
         return counts;
     }
 
-    boolean isOver(long livedNanos) {
-        return livedNanos - begunNanos >= timeoutNanos;
+    boolean isOver(long livedNanos, long patience) {
+        return livedNanos - begunNanos >= patience * timeoutNanos;
     }
 
     private long timeout() {

@@ -72,6 +72,11 @@ public final class ConnectionFailures {
         return texts;
     }
 
+    /** Whether a node that advertises that address has a connection open to this one. */
+    public synchronized boolean hasInbound(Address peer) {
+        return inboundByPeer.containsKey(peer);
+    }
+
     synchronized void onDialled(Address to) {
         handshakes.remove(to);
         unreachablePeers.remove(to);

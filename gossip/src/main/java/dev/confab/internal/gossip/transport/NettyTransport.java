@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -51,6 +52,7 @@ public final class NettyTransport implements Transport {
     private final LocalDelivery toSelf;
     private final @Nullable DatagramPort datagrams;
     private final Map<Address, PeerConnections> outbounds = new ConcurrentHashMap<>();
+    private final Map<String, Address> lastVoterBySubject = new ConcurrentHashMap<>();
     private final List<Consumer<OutboundConnectionEvent>> listeners = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final Vitals vitals;
@@ -281,7 +283,10 @@ public final class NettyTransport implements Transport {
         if (message.isDone()) {
             return;
         }
-        PeerConnections outbound = outbound(to);
+        if (connectionContext.subjectHandlers().guard().ruleOf(message.subject) == SubjectRule.TO_VOTERS) {
+            lastVoterBySubject.put(message.subject, to);
+        }
+        PeerConnections outbound = outbounds.compute(to, this::use); // atomic, so closeIdle does not end it meanwhile
         if (outbound != null) {
             outbound.send(message);
         } else {
@@ -295,13 +300,12 @@ public final class NettyTransport implements Transport {
         return known == null ? null : known.shared();
     }
 
-    private @Nullable PeerConnections outbound(Address to) {
-        PeerConnections known = outbounds.get(to);
-        if (known != null || outbounds.size() >= connectionContext.limits().outboundConnectionsMax()) {
-            return known;
+    private @Nullable PeerConnections use(Address to, @Nullable PeerConnections known) {
+        if (known != null) {
+            return known.use();
         }
-        return outbounds.computeIfAbsent(
-                to, address -> new PeerConnections(address, connectionContext, dialer, this::tell));
+        boolean hasRoom = outbounds.size() < connectionContext.limits().outboundConnectionsMax();
+        return hasRoom ? new PeerConnections(to, connectionContext, dialer, this::tell) : null;
     }
 
     @Override
@@ -369,6 +373,17 @@ public final class NettyTransport implements Transport {
         } else {
             retire(to, known);
         }
+    }
+
+    @Override
+    public void closeIdle(Set<Address> kept) {
+        onLoop(() -> outbounds.forEach((to, connection) -> {
+            if (!kept.contains(to)
+                    && !lastVoterBySubject.containsValue(to)
+                    && outbounds.computeIfPresent(to, (any, known) -> known.takeUse() ? known : null) == null) {
+                connection.shared().retire("the connection to " + to + " was idle");
+            }
+        }));
     }
 
     private void retire(Address to, PeerConnections connection) {

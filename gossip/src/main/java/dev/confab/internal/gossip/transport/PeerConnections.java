@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /**
  * The connections that this node dials to one address: the shared one, and one for each {@link Traffic} that has its own. Such traffic uses
  * the shared connection until its own is open, so an election waits for no handshake. Only the shared one has a visible state, and the
- * others end with it. {@link #send} and {@link #shared} are thread-safe, the rest is confined to the transport thread.
+ * others end with it. {@link #send}, {@link #use} and {@link #shared} are thread-safe, the rest is confined to the transport thread.
  */
 final class PeerConnections {
 
@@ -18,6 +18,8 @@ final class PeerConnections {
     private final Dialer dialer;
     private final ReconnectingConnection shared;
     private final Map<Traffic, ReconnectingConnection> dedicated = new ConcurrentHashMap<>();
+    private volatile boolean isUsed = true;
+    private volatile boolean isOfRaft;
 
     PeerConnections(Address to, ConnectionContext context, Dialer dialer, Consumer<OutboundConnectionEvent> events) {
         this.to = to;
@@ -35,11 +37,24 @@ final class PeerConnections {
         return shared;
     }
 
+    PeerConnections use() {
+        isUsed = true;
+        return this;
+    }
+
+    /** Whether they were in use at or since the last call. Those of Raft always are, so that an election waits for no handshake. */
+    boolean takeUse() {
+        boolean wasUsed = isUsed;
+        isUsed = isOfRaft || shared.isBusy();
+        return wasUsed || isUsed;
+    }
+
     /** Queues the message, or fails its future. */
     void send(PendingSend message) {
         Traffic traffic = context.options().trafficOf(message.subject);
         ReconnectingConnection own = dedicated.get(traffic);
         if (traffic.hasOwnConnection() && (own == null || own.state() == ConnectionState.DISCONNECTED)) {
+            isOfRaft = true;
             var unused = message.written.thenRun(() -> open(traffic));
         }
         (own != null && own.state() == ConnectionState.CONNECTED ? own : shared).send(message);

@@ -47,6 +47,10 @@ final class PendingRequests {
         expireAfter(request, Math.max(0, request.deadlineNanos - System.nanoTime()));
     }
 
+    boolean isEmpty() {
+        return open.isEmpty();
+    }
+
     /** A slow transfer goes on, for which the open requests may be waiting. */
     void onProgress() {
         lastIdAtProgress = lastId;

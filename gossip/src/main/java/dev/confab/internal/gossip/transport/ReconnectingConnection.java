@@ -80,6 +80,13 @@ final class ReconnectingConnection {
         return peer;
     }
 
+    /** Whether a message, a reply or a slow transfer is under way. */
+    boolean isBusy() {
+        return !outbox.isEmpty()
+                || !pendingRequests.isEmpty()
+                || connectionContext.transfers().isProgressing(to);
+    }
+
     /** There may be something to write, or room to write it. */
     void onMore() {
         outbox.gather(pendingRequests);

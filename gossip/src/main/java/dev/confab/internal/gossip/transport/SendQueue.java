@@ -61,9 +61,13 @@ final class SendQueue {
         onMore.run();
     }
 
+    boolean isEmpty() {
+        return inbox.isEmpty() && waiting.isEmpty();
+    }
+
     /** Makes up for a lost wake-up, and frees the room of lost messages unless the channel still holds many. */
     void repair(boolean isChannelDrained) {
-        if (!inbox.isEmpty() || !waiting.isEmpty()) {
+        if (!isEmpty()) {
             wake();
         } else if (isChannelDrained) {
             budget.reset();

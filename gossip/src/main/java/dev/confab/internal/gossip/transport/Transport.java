@@ -5,12 +5,13 @@ import dev.confab.internal.gossip.transport.tls.NodeCertificates;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
  * Carries messages between nodes: one port per node, requests with replies and one-way messages, sorted by subject.
- * Connections are dialled by address on first use and kept; each begins with a {@link Hello} from both sides, so a handler
+ * Connections are dialled by address on first use and kept until they are idle; each begins with a {@link Hello} from both sides, so a handler
  * always knows which node speaks. Messages on one connection (see {@link Traffic}) arrive in the order they were sent, as long as it lives; a lost connection may lose what was in flight, and nothing is sent twice. Each subject has a {@link SubjectRule}
  * that says who may use it. Thread-safe.
  */
@@ -117,6 +118,12 @@ public interface Transport extends AutoCloseable {
      * since anybody can gossip that a voter has left.
      */
     void disconnect(Address to);
+
+    /**
+     * Ends the outbound connections, and attempts to reconnect, that nothing has used since the last call. Those to these addresses stay, as
+     * do those of Raft and that to the last receiver of each subject for voters. No message is lost: the next one dials again.
+     */
+    default void closeIdle(Set<Address> kept) {}
 
     /** Stops intake, ends all connections, frees the port and all threads within two seconds. Idempotent. */
     @Override

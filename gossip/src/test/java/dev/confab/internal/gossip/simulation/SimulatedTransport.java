@@ -10,6 +10,7 @@ import dev.confab.internal.gossip.transport.Transport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -19,9 +20,10 @@ class SimulatedTransport implements Transport {
     private final Hello self;
     private final Post post;
     private final Map<String, MessageHandler> handlers = new HashMap<>();
+    private final Map<Address, Boolean> isUsedByAddress = new HashMap<>();
 
-    /** A message on its way. */
-    record Message(Hello from, String subject, byte[] payload) {}
+    /** A message on its way; the first of a connection brings its handshake. */
+    record Message(Hello from, String subject, byte[] payload, boolean isDatagram, boolean isFirst) {}
 
     /** Brings messages to addresses. */
     interface Post {
@@ -54,13 +56,13 @@ class SimulatedTransport implements Transport {
 
     @Override
     public CompletableFuture<Void> send(Address to, String subject, byte[] payload) {
-        post.send(to, new Message(self, subject, payload));
+        post.send(to, new Message(self, subject, payload, false, isUsedByAddress.put(to, true) == null));
         return CompletableFuture.completedFuture(null);
     }
 
     @Override
     public boolean sendDatagram(Address to, String subject, byte[] payload) {
-        post.send(to, new Message(self, subject, payload));
+        post.send(to, new Message(self, subject, payload, true, false));
         return true;
     }
 
@@ -71,7 +73,7 @@ class SimulatedTransport implements Transport {
 
     @Override
     public ConnectionState state(Address to) {
-        return ConnectionState.CONNECTED;
+        return isUsedByAddress.containsKey(to) ? ConnectionState.CONNECTED : ConnectionState.DISCONNECTED;
     }
 
     @Override
@@ -83,7 +85,20 @@ class SimulatedTransport implements Transport {
     public void greetAgain() {}
 
     @Override
-    public void disconnect(Address to) {}
+    public void disconnect(Address to) {
+        isUsedByAddress.remove(to);
+    }
+
+    @Override
+    public void closeIdle(Set<Address> kept) {
+        isUsedByAddress.entrySet().removeIf(open -> !open.getValue() && !kept.contains(open.getKey()));
+        isUsedByAddress.replaceAll((to, isUsed) -> false);
+    }
+
+    /** How many connections this node has dialled and not closed. */
+    int connections() {
+        return isUsedByAddress.size();
+    }
 
     @Override
     public void close() {}

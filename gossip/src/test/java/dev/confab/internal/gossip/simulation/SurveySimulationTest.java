@@ -9,7 +9,6 @@ import dev.confab.internal.gossip.Stepper;
 import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
-import dev.confab.internal.gossip.transport.ConnectionState;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.PeerIdentity;
 import dev.confab.internal.gossip.transport.RequestHandler;
@@ -85,16 +84,6 @@ final class SurveySimulationTest {
             Runnable back = count == 1 ? then : () -> roundTrips(node, count - 1, then);
             network.send(0, node, (Runnable) () -> network.send(node, 0, back, ANSWER_BYTES, 0), 1_024, 0);
         }
-
-        @Override
-        public ConnectionState state(Address to) {
-            return connected.contains(to) ? ConnectionState.CONNECTED : ConnectionState.DISCONNECTED;
-        }
-
-        @Override
-        public void disconnect(Address to) {
-            connected.remove(to);
-        }
     }
 
     @Test
@@ -108,7 +97,6 @@ final class SurveySimulationTest {
         assertThat(network.now()).isLessThan(2 * Network.SECOND);
         assertThat(answered).hasSize(980);
         runUntil(() -> asker.nanosUntilDue() == Steppable.NEVER);
-        assertThat(connected).isEmpty();
         assertThat(requests).isEqualTo(NODES);
     }
 

@@ -17,6 +17,7 @@ import dev.confab.internal.gossip.membership.Seed;
 import dev.confab.internal.gossip.simulation.SimulatedTransport.Message;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -49,6 +50,7 @@ public final class WholeFleet implements Population {
     private Spread spread = new Spread(0, 0, 0);
     private long bytes;
     private long messages;
+    private long broadcastHandshakes;
     private long wrongVerdicts;
     private final boolean hasClocksApart;
     private int doubtful;
@@ -101,6 +103,23 @@ public final class WholeFleet implements Population {
     /** Bytes sent so far, by all, with what each message costs below. */
     public long bytes() {
         return bytes;
+    }
+
+    /** Connections opened so far for entries and heads, by all. */
+    long broadcastHandshakes() {
+        return broadcastHandshakes;
+    }
+
+    /** How many connections each follower that runs has dialled and not closed. */
+    IntSummaryStatistics connections() {
+        return nodes.stream()
+                .filter(node -> !node.isDown && !node.isVoter())
+                .mapToInt(node -> node.transport.connections())
+                .summaryStatistics();
+    }
+
+    Processor processor(int node) {
+        return nodes.get(node).processor;
     }
 
     /** How often all nodes were stepped so far, together. */
@@ -267,7 +286,12 @@ public final class WholeFleet implements Population {
     private void tick(List<WholeNode> turn) {
         for (WholeNode node : turn) {
             if (!node.isDown && !network.isPaused(node.number)) {
-                node.stepper.turn(false);
+                node.processor.spend(
+                        node.transport.connections() * Processor.KEEP_ALIVE_NANOS * TICK_NANOS / Network.SECOND);
+                if (node.processor.isRunning()) {
+                    node.stepper.turn(false);
+                    node.processor.deliverTo(node.transport);
+                }
                 look(node);
             }
         }
@@ -277,7 +301,10 @@ public final class WholeFleet implements Population {
     private void receive(Delivery delivery) {
         WholeNode node = nodes.get(delivery.to());
         if (!node.isDown) {
-            node.transport.arrive((Message) delivery.message());
+            Message message = (Message) delivery.message();
+            node.processor.spend(message.isFirst() ? Processor.HANDSHAKE_NANOS : 0);
+            node.processor.offer(message);
+            node.processor.deliverTo(node.transport);
             look(node);
         }
     }
@@ -294,6 +321,11 @@ public final class WholeFleet implements Population {
         int size = message.payload().length + OVERHEAD_BYTES;
         messages++;
         bytes += size;
+        nodes.get(from).processor.spend(message);
+        if (message.isFirst()) {
+            broadcastHandshakes += message.subject().equals("gossip.broadcast") ? 1 : 0;
+            nodes.get(from).processor.spend(Processor.HANDSHAKE_NANOS);
+        }
         if (message.subject().equals("gossip.broadcast")) {
             spread.sent(from, copies(BroadcastCodec.decode(message.payload())), size);
         }

@@ -24,6 +24,7 @@ final class WholeNode implements GossipListener, NodeLoop {
     final SimulatedLog log = new SimulatedLog();
     final SimulatedTransport transport;
     final Gossip gossip;
+    final Processor processor;
     private final WholeFleet fleet;
     boolean isDown;
     long runsSince;
@@ -39,6 +40,7 @@ final class WholeNode implements GossipListener, NodeLoop {
             Function<WholeNode, Gossip> together) {
         this.fleet = fleet;
         this.number = number;
+        this.processor = new Processor(fleet.network());
         this.runsSince = fleet.network().now();
         this.transport = transports.apply(
                 new Hello("simulated", nameOf(number), addressOf(number), 1, PeerIdentity.NONE, SupportedRules.FIRST));
@@ -72,6 +74,7 @@ final class WholeNode implements GossipListener, NodeLoop {
         @Override
         public void onTick() {
             steps++;
+            processor.spend(Processor.STEP_NANOS);
         }
 
         @Override

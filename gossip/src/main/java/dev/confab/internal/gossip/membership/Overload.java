@@ -1,0 +1,62 @@
+package dev.confab.internal.gossip.membership;
+
+/**
+ * Notices a shortage of processor time. In one, answers come late and cause suspicions, whose news and connections make more answers
+ * late. With fixed timeouts, a fleet never recovers from that.
+ *
+ * <p>There are two signs: this node is stepped late, or a member turns out to be alive after an accusation. A crash causes neither.
+ * Each sign lasts for {@link #SIGN_NANOS}, one after the other, and a factor is the number of those that still last. So a single pause
+ * changes nothing. Confined to the node loop.
+ */
+final class Overload {
+
+    static final long SIGN_NANOS = 2_000_000_000L;
+    static final int FACTOR_MAX = 8;
+
+    /** More than {@link #FACTOR_MAX}, so that the news of a shortage have time to die down before the timeouts shrink. */
+    static final int SIGNS_MAX = 16;
+
+    /** For how long after its own late steps a node counts wrong accusations. Other nodes notice a crash as quickly as ever. */
+    static final long AFTERMATH_NANOS = 60_000_000_000L;
+
+    private long livedNanos;
+    private long lateUntilNanos = -AFTERMATH_NANOS;
+    private long patientUntilNanos;
+
+    void onStep(long livedNanos, boolean isLate) {
+        this.livedNanos = livedNanos;
+        if (isLate) {
+            lateUntilNanos = extend(lateUntilNanos);
+            patientUntilNanos = extend(patientUntilNanos);
+        }
+    }
+
+    void onWrongAccusation() {
+        if (livedNanos < lateUntilNanos + AFTERMATH_NANOS) {
+            patientUntilNanos = extend(patientUntilNanos);
+        }
+    }
+
+    /** Whether this node itself is short of processor time. */
+    boolean isShort() {
+        return slowdown() > 1;
+    }
+
+    /** How many times less often this node passes on news; by its own late steps. */
+    long slowdown() {
+        return factor(lateUntilNanos);
+    }
+
+    /** How many times longer this node waits for an answer, and for a suspect; by both signs. */
+    long patience() {
+        return factor(patientUntilNanos);
+    }
+
+    private long extend(long untilNanos) {
+        return Math.min(Math.max(untilNanos, livedNanos) + SIGN_NANOS, livedNanos + SIGNS_MAX * SIGN_NANOS);
+    }
+
+    private long factor(long untilNanos) {
+        return Math.min(FACTOR_MAX, 1 + Math.max(0, untilNanos - livedNanos - 1) / SIGN_NANOS);
+    }
+}
