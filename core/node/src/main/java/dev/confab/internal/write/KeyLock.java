@@ -46,9 +46,13 @@ final class KeyLock {
 
     /** Adds another lock to this one, unless they overlap. */
     boolean tryAdd(KeyLock other) {
-        if (isOfEverything
-                || other.keys.entrySet().stream().anyMatch(each -> overlaps(each.getKey(), each.getValue()))) {
+        if (isOfEverything) {
             return false;
+        }
+        for (Map.Entry<String, Set<String>> each : other.keys.entrySet()) {
+            if (overlaps(each.getKey(), each.getValue())) {
+                return false;
+            }
         }
         add(other);
         return true;

@@ -107,13 +107,26 @@ final class EntryChunk {
             return rebuilt(changes);
         }
         EntryChunk copy = new EntryChunk(texts.clone(), stamps.clone());
-        changes.forEach((key, value) -> {
-            int at = find(texts, key, spread(key));
-            copy.texts[at + 1] = Objects.requireNonNull(value).value();
-            copy.stamps[at] = (int) value.version();
-            copy.stamps[at + 1] = (int) value.revision();
-        });
+        changes.forEach((key, value) -> copy.set(key, Objects.requireNonNull(value)));
         return copy;
+    }
+
+    /** Returns the chunk with another value for a key that exists. */
+    EntryChunk replaced(String key, VersionedValue value) {
+        if (isWide() || !isNarrow(value.version() | value.revision())) {
+            return rebuilt(Map.of(key, value));
+        }
+        EntryChunk copy = new EntryChunk(texts.clone(), stamps.clone());
+        copy.set(key, value);
+        return copy;
+    }
+
+    /** Only for a copy that nobody has seen yet. */
+    private void set(String key, VersionedValue value) {
+        int at = find(texts, key, spread(key));
+        texts[at + 1] = value.value();
+        stamps[at] = (int) value.version();
+        stamps[at + 1] = (int) value.revision();
     }
 
     /** Whether each key keeps its slot, and all stamps fit into one int. */

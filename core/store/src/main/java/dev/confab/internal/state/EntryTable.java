@@ -160,6 +160,17 @@ public final class EntryTable {
         return new EntryTable(newTexts, newStamps, newSize, known.after(cameOrWent));
     }
 
+    /** Returns a table with another value for a key that exists. */
+    EntryTable replaced(String key, VersionedValue value) {
+        int index = index(key, texts.length);
+        EntryChunk chunk = chunk(index).replaced(key, value);
+        @Nullable String[][] newTexts = texts.clone();
+        int[][] newStamps = stamps.clone();
+        newTexts[index] = chunk.texts();
+        newStamps[index] = chunk.stamps();
+        return new EntryTable(newTexts, newStamps, size, known);
+    }
+
     private int chunkCount(int newSize) {
         int count = newSize < LOAD_MIN * texts.length ? 1 : texts.length;
         while (newSize / count > Math.max(LOAD_MAX, count / CHUNKS_PER_LOAD)) {

@@ -229,6 +229,16 @@ public final class Namespace {
     }
 
     Namespace apply(List<Change> changes, long newRevision) {
+        if (changes.size() == 1) { // nearly all commits replace one value
+            Change only = changes.get(0);
+            String old = values.value(only.key());
+            String value = only.newValue();
+            if (old != null && value != null) {
+                EntryTable table = values.replaced(only.key(), new VersionedValue(value, only.version(), newRevision));
+                long growth = NameRules.utf8Bytes(value) - NameRules.utf8Bytes(old);
+                return new Namespace(table, tombstones, versionFloor, bytes + growth, newRevision);
+            }
+        }
         Map<String, @Nullable VersionedValue> newValues = new HashMap<>();
         PersistentMap.Edit<Tombstone> newTombstones = tombstones.edit();
         long newBytes = bytes;

@@ -26,10 +26,10 @@ public record NamespaceView(
     }
 
     private static NamespaceView of(String namespace, State state, Namespace values, List<String> layers) {
-        long lastRolloutEnd = layers.stream()
-                .mapToLong(layer -> Rollouts.lastEndIn(state, layer))
-                .max()
-                .orElse(0);
+        long lastRolloutEnd = 0;
+        for (String layer : layers) {
+            lastRolloutEnd = Math.max(lastRolloutEnd, Rollouts.lastEndIn(state, layer));
+        }
         return new NamespaceView(
                 namespace, state.head().epoch().counter(), state.revision(), state.time(), values, lastRolloutEnd);
     }

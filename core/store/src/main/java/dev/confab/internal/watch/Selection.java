@@ -15,7 +15,7 @@ public sealed interface Selection {
     boolean matches(String key);
 
     default boolean matchesAny(Set<String> keys) {
-        return keys.stream().anyMatch(this::matches);
+        return !keys.isEmpty() && keys.stream().anyMatch(this::matches);
     }
 
     /** Returns those of the entries whose keys match, in order. */

@@ -11,6 +11,7 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.access.GrantNames;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
@@ -68,7 +69,12 @@ public final class Quotas {
 
     /** Returns the quotas of that state, which has changed only in those namespaces; the same map if none of them is a quota's. */
     static NavigableMap<String, Quota> after(NavigableMap<String, Quota> before, State state, Set<String> changed) {
-        List<String> places = changed.stream().filter(SystemNamespaces::isQuota).toList();
+        List<String> places = new ArrayList<>();
+        for (String name : changed) {
+            if (SystemNamespaces.isQuota(name)) {
+                places.add(name);
+            }
+        }
         if (places.isEmpty() || state.settings().version() < Rules.TENANTS) {
             return before;
         }
