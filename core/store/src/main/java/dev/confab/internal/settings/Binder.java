@@ -94,11 +94,11 @@ public final class Binder<T> {
     }
 
     /** @param prefix with or without a dot at its end; empty for all keys */
-    Result<T> bind(KeyTexts texts, String prefix) {
+    Result<T> bind(EffectiveTexts texts, String prefix) {
         return bind(texts, KeyNames.prefix(prefix), defaults);
     }
 
-    private Result<T> bind(KeyTexts texts, String prefix, @Nullable T given) {
+    private Result<T> bind(EffectiveTexts texts, String prefix, @Nullable T given) {
         ComponentTexts parts = new ComponentTexts(texts);
         Object made = shape.read(prefix, given, parts);
         return new Result<>(parts.faultCount() == 0 ? type.cast(made) : null, parts.faults(), parts.spoilt());

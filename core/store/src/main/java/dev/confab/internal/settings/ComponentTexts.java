@@ -18,14 +18,14 @@ final class ComponentTexts {
     /** How many faults are told; the last one says how many more there are. */
     static final int FAULTS_MAX = 100;
 
-    private final KeyTexts texts;
+    private final EffectiveTexts texts;
     private final Set<BindingError> faults = new LinkedHashSet<>();
     private final Set<String> spoilt = new LinkedHashSet<>();
     private String entry = "";
     private int faultCount;
     private int more;
 
-    ComponentTexts(KeyTexts texts) {
+    ComponentTexts(EffectiveTexts texts) {
         this.texts = texts;
     }
 
@@ -41,7 +41,9 @@ final class ComponentTexts {
             return null;
         }
         return guarded(
-                found, () -> new DecodedValue<>(type, String.valueOf(texts.text(found))).get(texts.secretIn(found)));
+                found,
+                () -> new DecodedValue<>(type, String.valueOf(texts.text(found)))
+                        .get(texts.secrets().secretIn(found)));
     }
 
     boolean has(String key) {
@@ -113,7 +115,7 @@ final class ComponentTexts {
                 : found.stream().filter(one -> KeyNames.isWithin(one, entry)).toList();
     }
 
-    /** The keys below that one, as {@link KeyTexts#below} orders them. */
+    /** The keys below that one, as {@link EffectiveTexts#below} orders them. */
     Collection<String> below(String key) {
         return withinEntry(texts.below(key));
     }
@@ -182,7 +184,7 @@ final class ComponentTexts {
             return maker.get();
         } catch (Throwable e) { // whatever a constructor throws: the node and the other settings go on
             Retry.rethrowShortage(e);
-            fault(key, BindingError.reason(e, texts.firstSecret()));
+            fault(key, BindingError.reason(e, texts.secrets().firstSecret()));
             return null;
         }
     }

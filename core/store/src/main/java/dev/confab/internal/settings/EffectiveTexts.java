@@ -22,8 +22,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The texts of one revision; remembers what it was asked for. Confined to one attempt. */
-final class EffectiveTexts implements KeyTexts {
+/**
+ * The texts that count in one revision, by key. A key is asked for in any spelling, and answered with those that are there. Remembers
+ * what it was asked for. Confined to one attempt.
+ */
+final class EffectiveTexts {
 
     private final LayeredValues present;
     private final boolean hasVariables;
@@ -47,8 +50,8 @@ final class EffectiveTexts implements KeyTexts {
         return new EffectiveTexts(LayeredValues.of(Layers.of("none"), Keyring.EMPTY, State.EMPTY));
     }
 
-    @Override
-    public List<String> spellings(String key) {
+    /** Returns the keys that mean that one: more than one where a layer has it in several spellings. */
+    List<String> spellings(String key) {
         String uniform = KeyGroups.uniform(key);
         keys.add(uniform);
         List<String> found = present.values().spellings(uniform);
@@ -70,8 +73,8 @@ final class EffectiveTexts implements KeyTexts {
         return Stream.concat(found.stream(), variables.stream()).toList();
     }
 
-    @Override
-    public List<String> below(String key) {
+    /** Returns the keys below that one, in the order of their files or else sorted; all for an empty one. */
+    List<String> below(String key) {
         String uniform = KeyGroups.uniform(key);
         prefixes.add(uniform.isEmpty() ? "" : uniform + ".");
         List<String> found = new ArrayList<>();
@@ -84,50 +87,45 @@ final class EffectiveTexts implements KeyTexts {
         return present.inOrder(counting(found));
     }
 
-    @Override
-    public @Nullable String text(String key) {
+    /**
+     * Returns the text of exactly that key, with placeholders put in; null where it has none.
+     *
+     * @throws IllegalArgumentException where they cannot be put in
+     */
+    @Nullable
+    String text(String key) {
         return secrets.resolve(key, () -> Placeholders.resolve(key, name -> raw(key, name)));
-    }
-
-    @Override
-    public @Nullable String secretIn(String key) {
-        return secrets.secretIn(key);
-    }
-
-    @Override
-    public @Nullable String firstSecret() {
-        return secrets.firstSecret();
     }
 
     SecretReads secrets() {
         return secrets;
     }
 
-    @Override
-    public boolean isEmptyVariable(String key) {
+    /** Whether the key comes from an environment variable without a value, which says something to texts only. */
+    boolean isEmptyVariable(String key) {
         return hasVariables && "".equals(present.values().value(key)) && present.isVariable(key);
     }
 
-    @Override
-    public boolean hasVariableBelow(String key) {
+    /** Whether an environment variable is below that key, with an underscore between any two words. */
+    boolean hasVariableBelow(String key) {
         return hasVariables
                 && present.values().keysLike(KeyNames.asVariable(key) + ".").values().stream()
                         .flatMap(List::stream)
                         .anyMatch(present::isVariable);
     }
 
-    @Override
-    public void markAsAlias(String key) {
+    /** That key is only a second name for another, so it is not reported as missing. */
+    void markAsAlias(String key) {
         aliases.add(KeyGroups.uniform(key));
     }
 
-    @Override
-    public int layerOf(String key) {
+    /** The number of the layer that a key comes from, 0 for the highest. */
+    int layerOf(String key) {
         return present.layerOf(key);
     }
 
-    @Override
-    public void takeAsList(String key) {
+    /** What is at and below that key is one list from now on, and comes from one layer. */
+    void takeAsList(String key) {
         List<String> all = new ArrayList<>(spellings(key));
         all.addAll(below(key));
         int highest = all.stream().mapToInt(present::layerOf).min().orElse(0);

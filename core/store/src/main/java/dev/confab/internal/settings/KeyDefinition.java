@@ -55,7 +55,8 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
             if (!type.isText() && texts.isEmptyVariable(one)) {
                 throw new IllegalArgumentException(BindingError.NOTHING);
             }
-            T value = decoded(Objects.requireNonNull(texts.text(one))).get(texts.secretIn(one));
+            T value = decoded(Objects.requireNonNull(texts.text(one)))
+                    .get(texts.secrets().secretIn(one));
             return new Resolution.Made<>(value, texts.origin(one));
         } catch (IllegalArgumentException e) {
             return new Resolution.Failed<>(List.of(new BindingError(one, BindingError.reason(e))), Set.of(one));

@@ -32,7 +32,7 @@ public record ResolvedText(String text, boolean isSecret) {
             String text = resolvePlaceholders ? texts.text(spelled) : values.readable(spelled);
             return new ResolvedText(
                     Objects.requireNonNull(text),
-                    values.sealedNamespaceOf(spelled) != null || texts.firstSecret() != null);
+                    values.sealedNamespaceOf(spelled) != null || texts.secrets().firstSecret() != null);
         } finally {
             keysRead.add(KeyGroups.uniform(key));
             keysRead.addAll(texts.asked().keys());

@@ -54,7 +54,7 @@ record ResolvedValue<T>(
                 texts.asked(),
                 true,
                 texts.read(),
-                texts.firstSecret(),
+                texts.secrets().firstSecret(),
                 texts.secrets().failure());
     }
 

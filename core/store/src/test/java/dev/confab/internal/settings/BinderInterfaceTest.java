@@ -60,7 +60,7 @@ class BinderInterfaceTest {
     @Test
     void shouldBindAnInterface() {
         // given
-        MapTexts texts = MapTexts.of(
+        EffectiveTexts texts = MapTexts.of(
                 "c.name",
                 "fast",
                 "c.timeout",
@@ -99,7 +99,7 @@ class BinderInterfaceTest {
     @Test
     void shouldBeEqualByItsValues() {
         // given
-        MapTexts texts = MapTexts.of("timeout", "1s", "inner.size", "1");
+        EffectiveTexts texts = MapTexts.of("timeout", "1s", "inner.size", "1");
 
         // when
         Checkout one = bound(checkouts.bind(texts, ""));

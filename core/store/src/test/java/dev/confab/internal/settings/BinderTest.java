@@ -9,6 +9,7 @@ import dev.confab.settings.Decoders;
 import dev.confab.settings.Default;
 import java.time.Duration;
 import java.util.Currency;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +34,7 @@ class BinderTest {
     @Test
     void shouldBindARecordFromKeysBelowAPrefix() {
         // given
-        MapTexts texts = MapTexts.of(
+        EffectiveTexts texts = MapTexts.of(
                 "checkout.enabled", "false",
                 "checkout.pool.maxSize", "8",
                 "checkout.pool.timeout", "1s",
@@ -135,25 +136,25 @@ class BinderTest {
 
     @Test
     void shouldReadNamesWithDashesOfWhatHasKeysBelow() {
-        MapTexts texts =
-                MapTexts.of("read-pool.max-size", "1", "write-pools.0.maxSize", "2", "write-pools[1].max-size", "3");
+        Map<String, String> texts = new HashMap<>(
+                Map.of("read-pool.max-size", "1", "write-pools.0.maxSize", "2", "write-pools[1].max-size", "3"));
 
-        Nested nested = bound(Binder.of(Nested.class).bind(texts, ""));
+        Nested nested = bound(Binder.of(Nested.class).bind(MapTexts.of(texts), ""));
 
         assertThat(nested.readPool().maxSize()).isEqualTo(1);
         assertThat(nested.writePools()).extracting(Pool::maxSize).containsExactly(2, 3);
-        assertThat(bound(Binder.of(Nested.class).bind(texts.put("readPool.timeout", "1s"), ""))
-                        .readPool())
+        texts.put("readPool.timeout", "1s");
+        assertThat(bound(Binder.of(Nested.class).bind(MapTexts.of(texts), "")).readPool())
                 .isEqualTo(new Pool(1, Duration.ofSeconds(1)));
     }
 
     @Test
     void shouldReportAllFaultsAtOnceWithoutValues() {
         // given
-        MapTexts texts = MapTexts.of(
+        EffectiveTexts texts = MapTexts.of(
                 "c.enabled", "secret",
                 "c.pool.maxSize", "secret",
-                "c.pool.timeout", "!placeholders go in a circle: a -> a",
+                "c.pool.timeout", "${c.pool.timeout}",
                 "c.ports", "1,secret",
                 "c.weights", "secret",
                 "c.pause", "secret");
@@ -166,7 +167,7 @@ class BinderTest {
                 .extracting(BindingError::key)
                 .containsExactly("c.enabled", "c.pool.maxSize", "c.pool.timeout", "c.ports", "c.weights", "c.pause");
         assertThat(faults.get(0).reason()).isEqualTo("expected true or false");
-        assertThat(faults.get(2).reason()).isEqualTo("placeholders go in a circle: a -> a");
+        assertThat(faults.get(2).reason()).isEqualTo("placeholders go in a circle: c.pool.timeout -> c.pool.timeout");
         assertThat(faults.toString()).doesNotContain("secret");
     }
 
@@ -183,7 +184,7 @@ class BinderTest {
 
     @Test
     void shouldReportAConstructorThatThrowsByThePrefixOfItsRecord() {
-        MapTexts texts = MapTexts.of("r.inner.min", "10", "r.more.0.min", "1", "r.more.1.max", "-1");
+        EffectiveTexts texts = MapTexts.of("r.inner.min", "10", "r.more.0.min", "1", "r.more.1.max", "-1");
 
         assertThat(faults(Binder.of(Ranges.class).bind(texts, "r")))
                 .containsExactly(
@@ -259,13 +260,14 @@ class BinderTest {
     @Test
     void shouldBindListsFromIndexedKeysInOrderOfTheirNumbers() {
         // given
-        MapTexts texts = new MapTexts();
+        Map<String, String> texts = new HashMap<>();
         for (int i = 0; i < 12; i++) {
-            texts.put("c.pools." + i + ".maxSize", "" + i).put("c.steps." + i, "" + (100 - i));
+            texts.put("c.pools." + i + ".maxSize", "" + i);
+            texts.put("c.steps." + i, "" + (100 - i));
         }
 
         // when
-        Cluster cluster = bound(clusters.bind(texts, "c"));
+        Cluster cluster = bound(clusters.bind(MapTexts.of(texts), "c"));
 
         // then
         assertThat(cluster.pools()).extracting(Pool::maxSize).containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
@@ -276,7 +278,8 @@ class BinderTest {
     /** Proves that a YAML or JSON file can be imported and bound: lists arrive with brackets, empty ones as an empty text. */
     @Test
     void shouldBindListsAsTheyAreImported() {
-        MapTexts texts = MapTexts.of("c.pools[0].maxSize", "1", "c.pools[1]", "", "c.steps[0]", "5", "c.steps[1]", "6");
+        EffectiveTexts texts =
+                MapTexts.of("c.pools[0].maxSize", "1", "c.pools[1]", "", "c.steps[0]", "5", "c.steps[1]", "6");
 
         Cluster cluster = bound(clusters.bind(texts, "c"));
 
@@ -312,7 +315,7 @@ class BinderTest {
 
     @Test
     void shouldRefuseKeysBelowAListThatAreNoIndex() {
-        MapTexts texts = MapTexts.of(
+        EffectiveTexts texts = MapTexts.of(
                 "c.steps.first", "x", "c.steps.01", "x", "c.steps.0.x", "x", "c.steps.", "x", "c.steps[x", "x");
 
         assertThat(faults(clusters.bind(texts, "c")))
@@ -323,7 +326,7 @@ class BinderTest {
     @Test
     void shouldBindMapsFromTheirKeys() {
         // given
-        MapTexts texts = MapTexts.of(
+        EffectiveTexts texts = MapTexts.of(
                 "c.byName.red.maxSize", "1",
                 "c.byName.blue.timeout", "1s",
                 "c.byName[a.b].maxSize", "3",
@@ -402,13 +405,15 @@ class BinderTest {
 
     @Test
     void shouldTakeTenThousandElementsAndNoMore() {
-        MapTexts texts = new MapTexts();
+        Map<String, String> texts = new HashMap<>();
         for (int i = 0; i < ListText.ELEMENTS_MAX; i++) {
-            texts.put("c.steps." + i, "1").put("c.labels.k" + i, "x");
+            texts.put("c.steps." + i, "1");
+            texts.put("c.labels.k" + i, "x");
         }
 
-        assertThat(bound(clusters.bind(texts, "c")).steps()).hasSize(10_000);
-        assertThat(faults(clusters.bind(texts.put("c.steps.10000", "1").put("c.labels.k10000", "x"), "c")))
+        assertThat(bound(clusters.bind(MapTexts.of(texts), "c")).steps()).hasSize(10_000);
+        texts.putAll(Map.of("c.steps.10000", "1", "c.labels.k10000", "x"));
+        assertThat(faults(clusters.bind(MapTexts.of(texts), "c")))
                 .containsExactly(
                         new BindingError("c.steps", "expected at most 10000 elements"),
                         new BindingError("c.labels", "expected at most 10000 elements"));
@@ -416,18 +421,18 @@ class BinderTest {
 
     @Test
     void shouldTellAHundredFaultsAtMost() {
-        MapTexts texts = new MapTexts();
+        Map<String, String> texts = new HashMap<>();
         for (int i = 0; i < 5_000; i++) {
             texts.put("c.steps." + i, "x");
         }
 
-        List<BindingError> faults = faults(clusters.bind(texts, "c"));
+        List<BindingError> faults = faults(clusters.bind(MapTexts.of(texts), "c"));
 
         assertThat(faults).hasSize(ComponentTexts.FAULTS_MAX + 1);
         assertThat(faults.get(ComponentTexts.FAULTS_MAX)).hasToString("and 4900 more");
     }
 
-    private void assertFault(MapTexts texts, String key, String reason) {
+    private void assertFault(EffectiveTexts texts, String key, String reason) {
         assertThat(faults(clusters.bind(texts, "c"))).containsExactly(new BindingError(key, reason));
     }
 }
