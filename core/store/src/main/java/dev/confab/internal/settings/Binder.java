@@ -1,10 +1,7 @@
 package dev.confab.internal.settings;
 
 import dev.confab.settings.Decoders;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -19,30 +16,17 @@ public final class Binder<T> {
     private final ComponentReader shape;
     private final T defaults;
 
-    /**
-     * What came of it: a value, or all that is at fault.
-     *
-     * @param made the value; null where there are faults
-     * @param spoilt the keys without which, and without what is below them, there might be none
-     */
-    record Result<T>(@Nullable T made, List<BindingError> faults, Set<String> spoilt) {
-
-        T value() {
-            return Objects.requireNonNull(made, "the value of a binding with faults " + faults);
-        }
-    }
-
     private Binder(Class<T> type, Map<Class<?>, TypeDecoder<?>> decoders, @Nullable T given) {
         this.type = type;
         this.decoders = decoders;
         this.shape = TypeReader.read(type, decoders, given != null);
-        Result<T> unset = bind(EffectiveTexts.none(), "", given);
-        if (!unset.faults().isEmpty()) {
-            throw new IllegalArgumentException(unset.faults().stream()
+        Resolution<T> unset = bind(EffectiveTexts.none(), "", given);
+        if (unset instanceof Resolution.Failed<T> failed) {
+            throw new IllegalArgumentException(failed.faults().stream()
                     .map(BindingError::toString)
                     .collect(Collectors.joining("\n  ", type.getName() + " cannot be bound:\n  ", "")));
         }
-        this.defaults = unset.value();
+        this.defaults = ((Resolution.Made<T>) unset).value();
     }
 
     /**
@@ -94,14 +78,14 @@ public final class Binder<T> {
     }
 
     /** @param prefix with or without a dot at its end; empty for all keys */
-    Result<T> bind(EffectiveTexts texts, String prefix) {
-        return bind(texts, KeyNames.prefix(prefix), defaults);
+    Resolution<T> bind(EffectiveTexts texts, String prefix) {
+        return bind(texts, prefix, defaults);
     }
 
-    private Result<T> bind(EffectiveTexts texts, String prefix, @Nullable T given) {
+    private Resolution<T> bind(EffectiveTexts texts, String prefix, @Nullable T given) {
         ComponentTexts parts = new ComponentTexts(texts);
-        Object made = shape.read(prefix, given, parts);
-        return new Result<>(parts.faultCount() == 0 ? type.cast(made) : null, parts.faults(), parts.spoilt());
+        Object made = shape.read(KeyNames.prefix(prefix), given, parts);
+        return parts.resolution(type.cast(made), KeyNames.allBelow(prefix));
     }
 
     /** The type. */

@@ -20,7 +20,10 @@ final class ComponentTexts {
 
     private final EffectiveTexts texts;
     private final Set<BindingError> faults = new LinkedHashSet<>();
+
+    /** The keys that cannot be read as they are, or what is below them. */
     private final Set<String> spoilt = new LinkedHashSet<>();
+
     private String entry = "";
     private int faultCount;
     private int more;
@@ -233,9 +236,11 @@ final class ComponentTexts {
         return faultCount;
     }
 
-    /** The keys that cannot be read as they are, or what is below them. */
-    Set<String> spoilt() {
-        return spoilt;
+    /** What came of reading that value under that name: the value, or all that is at fault. */
+    <T> Resolution<T> resolution(@Nullable T value, String name) {
+        return value == null || faultCount > 0
+                ? new Resolution.Failed<>(faults(), spoilt)
+                : new Resolution.Made<>(value, texts.newestOrigin(name));
     }
 
     List<BindingError> faults() {

@@ -66,13 +66,9 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
     @SuppressWarnings("unchecked") // the part of a type makes its values
     private Resolution<T> makeOfParts(EffectiveTexts texts) {
         ComponentTexts parts = new ComponentTexts(texts);
-        if (!part.isSet(key, parts)) {
-            return new Resolution.Unset<>();
-        }
-        Object value = part.read(key, null, parts);
-        return value == null || parts.faultCount() > 0
-                ? new Resolution.Failed<>(parts.faults(), parts.spoilt())
-                : new Resolution.Made<>((T) value, texts.newestOrigin(key));
+        return part.isSet(key, parts)
+                ? parts.resolution((T) part.read(key, null, parts), key)
+                : new Resolution.Unset<>();
     }
 
     /** What a decoder or an enum of the application made is remembered here, and goes with the settings that use it. */

@@ -12,6 +12,11 @@ final class KeyNames {
         return prefix.endsWith(".") ? prefix.substring(0, prefix.length() - 1) : prefix;
     }
 
+    /** What the keys below a prefix are called together. */
+    static String allBelow(String prefix) {
+        return child(prefix, "*");
+    }
+
     /** The key of what is called so below another. */
     static String child(String prefix, String name) {
         return prefix.isEmpty() ? name : prefix + "." + name;

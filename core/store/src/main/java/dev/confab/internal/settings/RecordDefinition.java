@@ -8,15 +8,12 @@ record RecordDefinition<T>(String prefix, Binder<T> binder) implements SettingDe
 
     @Override
     public String name() {
-        return prefix.isEmpty() ? "*" : prefix + ".*";
+        return KeyNames.allBelow(prefix);
     }
 
     @Override
     public Resolution<T> make(EffectiveTexts texts) {
-        Binder.Result<T> result = binder.bind(texts, prefix);
-        return result.faults().isEmpty()
-                ? new Resolution.Made<>(result.value(), texts.newestOrigin(name()))
-                : new Resolution.Failed<>(result.faults(), result.spoilt());
+        return binder.bind(texts, prefix);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.confab.internal.settings;
 
+import static dev.confab.internal.settings.BinderResults.bound;
+import static dev.confab.internal.settings.BinderResults.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.settings.Default;
@@ -69,19 +71,18 @@ final class BinderGetterTest {
 
     @Test
     void shouldBindGettersAtEveryDepth() {
-        Shop shop = bind(
-                        Shop.class,
-                        "url",
-                        "u",
-                        "main.enabled",
-                        "true",
-                        "spares[0].size",
-                        "2",
-                        "pools.eu.red.size",
-                        "3",
-                        "pools.eu.blue.getSize",
-                        "4")
-                .value();
+        Shop shop = bound(bind(
+                Shop.class,
+                "url",
+                "u",
+                "main.enabled",
+                "true",
+                "spares[0].size",
+                "2",
+                "pools.eu.red.size",
+                "3",
+                "pools.eu.blue.getSize",
+                "4"));
 
         assertThat(shop.getURL()).isEqualTo("u");
         assertThat(shop.getMain().isEnabled()).isTrue();
@@ -93,7 +94,7 @@ final class BinderGetterTest {
 
     @Test
     void shouldNameTheKeyOfABadValueAsItWasWritten() {
-        assertThat(bind(Pool.class, "size", "many", "is-enabled", "perhaps").faults())
+        assertThat(faults(bind(Pool.class, "size", "many", "is-enabled", "perhaps")))
                 .map(BindingError::key)
                 .containsExactly("size", "is-enabled");
     }
@@ -125,16 +126,16 @@ final class BinderGetterTest {
 
     @Test
     void shouldUseBodiesThatKotlinPutsIntoANestedClass() {
-        assertThat(bind(Compiled.class).value().getSizes()).containsExactly(6);
-        assertThat(bind(Inheriting.class, "size", "4").value().getSizes()).containsExactly(8);
+        assertThat(bound(bind(Compiled.class)).getSizes()).containsExactly(6);
+        assertThat(bound(bind(Inheriting.class, "size", "4")).getSizes()).containsExactly(8);
     }
 
     @Test
     void shouldFindADefaultOnTheAccessorOfARecord() {
-        assertThat(bind(Annotated.class).value().size()).isEqualTo(3);
+        assertThat(bound(bind(Annotated.class)).size()).isEqualTo(3);
     }
 
-    private static <T> Binder.Result<T> bind(Class<T> type, String... keysAndTexts) {
+    private static <T> Resolution<T> bind(Class<T> type, String... keysAndTexts) {
         return Binder.of(type).bind(MapTexts.of(keysAndTexts), "");
     }
 }
