@@ -3,14 +3,17 @@ package dev.confab.internal.history;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.history.HistoryOptions;
 import dev.confab.history.HistoryRange;
+import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.CompactionRevisions;
 import dev.confab.internal.state.SystemNamespaces;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +30,10 @@ final class HistoryIndex {
 
     private final HistoryOptions alone;
     private final boolean isOnDisk;
-    private final NamespaceIndexes namespaces = new NamespaceIndexes();
+
+    /** The index of each namespace that a commit changed which is still here. */
+    private final Map<String, NamespaceIndex> namespaces = new HashMap<>();
+
     private final Rollbacks rollbacks = new Rollbacks();
     private IndexedDeque<IndexEntry> slots = new IndexedDeque<>();
     private long base;
@@ -106,7 +112,8 @@ final class HistoryIndex {
         } else if (commit.revision() != last() + 1) {
             throw new IllegalArgumentException("commit " + commit.revision() + " does not follow " + last());
         }
-        List<NamespaceIndex> changed = namespaces.add(commit);
+        List<NamespaceIndex> changed =
+                indexChanges(commit, (namespace, changes) -> namespace.add(commit.revision(), changes));
         rollbacks.add(commit);
         firstEpoch = firstEpoch.equals(Epoch.NONE) ? commit.head().epoch() : firstEpoch;
         IndexEntry slot = new IndexEntry(commit.time().toEpochMilli(), NamespaceIndex.toArray(changed), body);
@@ -122,11 +129,22 @@ final class HistoryIndex {
         dropOld(floors.getOrDefault(SystemNamespaces.ALL_NAMESPACES, 0L));
     }
 
+    /** Gives each namespace its changes of that commit, and returns those namespaces. */
+    private List<NamespaceIndex> indexChanges(Commit commit, BiConsumer<NamespaceIndex, List<Change>> add) {
+        List<NamespaceIndex> changed = new ArrayList<>(1);
+        commit.changesByNamespace().forEach((name, changes) -> {
+            NamespaceIndex namespace = namespaces.computeIfAbsent(name, NamespaceIndex::new);
+            add.accept(namespace, changes);
+            changed.add(namespace);
+        });
+        return changed;
+    }
+
     /** One that is below the beginning says nothing, but of what may come from before it. One above the last commit nobody agrees on. */
     private void raise(String name, long agreed) {
         long floor = Math.min(agreed, last());
         if ((floor > base || awaitsEarlier) && !name.equals(SystemNamespaces.ALL_NAMESPACES)) {
-            NamespaceIndex namespace = namespaces.ofOrNew(name);
+            NamespaceIndex namespace = namespaces.computeIfAbsent(name, NamespaceIndex::new);
             while (namespace.hasUpTo(floor)) {
                 release(slot(namespace.dropOldest()));
             }
@@ -149,7 +167,8 @@ final class HistoryIndex {
             awaitNoEarlier();
             return;
         }
-        List<NamespaceIndex> changed = namespaces.addFirst(commit, alone.commitsMax());
+        List<NamespaceIndex> changed = indexChanges(
+                commit, (namespace, changes) -> namespace.addFirst(commit.revision(), changes, alone.commitsMax()));
         rollbacks.add(commit);
         firstEpoch = commit.head().epoch();
         IndexEntry slot = new IndexEntry(timeMillis, NamespaceIndex.toArray(changed), body);
@@ -169,7 +188,7 @@ final class HistoryIndex {
     private void raiseFirst(Commit commit) {
         CompactionRevisions.raised(commit).forEach((name, floor) -> {
             if (!name.equals(SystemNamespaces.ALL_NAMESPACES)) {
-                namespaces.ofOrNew(name).raise(Math.min(floor, last()));
+                namespaces.computeIfAbsent(name, NamespaceIndex::new).raise(Math.min(floor, last()));
             }
         });
     }
@@ -211,7 +230,12 @@ final class HistoryIndex {
         long revision = base + 1;
         IndexEntry slot = slots.get(0);
         for (NamespaceIndex namespace : slot.namespaces()) {
-            namespaces.dropFirst(namespace, revision);
+            if (namespace.floor() < revision) {
+                namespace.dropOldest();
+            }
+            if (namespace.commits() == 0 && namespace.floor() <= revision) {
+                namespaces.remove(namespace.name()); // what it says of the oldest revision, the base says now
+            }
             if (SystemNamespaces.isNote(namespace.name())) {
                 rollbacks.dropThrough(revision);
             }
@@ -248,7 +272,8 @@ final class HistoryIndex {
 
     /** The oldest revision at which that namespace can be read. */
     long oldestReadable(String name) {
-        return Math.max(base, namespaces.floor(name));
+        NamespaceIndex namespace = namespaces.get(name);
+        return namespace == null ? base : Math.max(base, namespace.floor());
     }
 
     /** The time of that revision, which is the base or later. */
@@ -274,12 +299,12 @@ final class HistoryIndex {
 
     /** In no particular order. */
     Collection<NamespaceIndex> namespaces() {
-        return namespaces.all();
+        return namespaces.values();
     }
 
     @Nullable
     NamespaceIndex namespace(String name) {
-        return namespaces.of(name);
+        return namespaces.get(name);
     }
 
     /** The revisions in that range of which there is a body, newest first, one more than it allows where there are more. */
@@ -302,7 +327,7 @@ final class HistoryIndex {
 
     /** The commits that changed some key of that namespace for the first time after that revision, oldest first. */
     List<Long> firstChangesAfter(String name, long revision) {
-        NamespaceIndex namespace = namespaces.of(name);
+        NamespaceIndex namespace = namespaces.get(name);
         return namespace == null ? List.of() : namespace.firstChangesAfter(revision);
     }
 

@@ -43,8 +43,16 @@ final class NamespaceIndex {
         }
     }
 
-    /** Takes in a commit from before the first one. */
-    void addFirst(long revision, List<Change> changed) {
+    /**
+     * Takes in a commit from before the first one.
+     *
+     * @param commitsMax a namespace that has so many already does not need it
+     */
+    void addFirst(long revision, List<Change> changed, int commitsMax) {
+        if (floor >= revision || commits.size() >= commitsMax) {
+            raise(revision);
+            return;
+        }
         commits.addFirst(revision);
         for (int i = changed.size() - 1; i >= 0; i--) {
             changes.addFirst(hash(changed.get(i).key()) | (i == 0 ? FIRST : 0));
