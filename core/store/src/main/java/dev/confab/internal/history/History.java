@@ -449,12 +449,20 @@ public final class History implements ReplicaObserver, AutoCloseable {
 
     /** Returns the revisions of the commits that {@link #page} would read, newest first. */
     public List<Long> revisions(String namespace, @Nullable String key, HistoryRange range) {
-        return reads.revisions(namespace, key, range);
+        return historyStore.look(state -> state.newestFirst(namespace, key, range).stream()
+                .limit(range.commitsMax())
+                .toList());
     }
 
     /** Returns the stored sizes of the commits that {@link #page}, or without a namespace {@link #audit}, would read, newest first. */
     public List<Integer> recordBytes(@Nullable String namespace, @Nullable String key, HistoryRange range) {
-        return reads.recordBytes(namespace, key, range);
+        return historyStore.look(state -> {
+            List<Stretch> stretches = state.stretches();
+            return state.newestFirst(namespace, key, range).stream()
+                    .limit(range.commitsMax())
+                    .map(revision -> HistoryState.body(stretches, revision).length())
+                    .toList();
+        });
     }
 
     /** Returns the stored size of the commits that {@link #at(String, long)} would read. */
@@ -471,7 +479,10 @@ public final class History implements ReplicaObserver, AutoCloseable {
 
     /** Returns the last commits of all namespaces, newest first, without reading them. */
     public List<CommitStamp> lastCommits(int max) {
-        return reads.lastCommits(max);
+        return historyStore.look(state -> state.index().newestFirst(HistoryRange.last(max)).stream()
+                .limit(max)
+                .map(revision -> new CommitStamp(revision, state.index().millisOf(revision)))
+                .toList());
     }
 
     /**

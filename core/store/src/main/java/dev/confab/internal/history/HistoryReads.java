@@ -15,7 +15,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,85 +49,32 @@ record HistoryReads(HistoryStore history, RejectedRequests rejectedRequests) {
     /** The commits that changed that namespace, or that key of it. */
     HistoryPage page(String namespace, @Nullable String key, HistoryRange range) {
         return read(namespace, reading -> {
-            OfNamespace found =
-                    history.look(historyState -> OfNamespace.of(historyState, namespace, key, range, reading));
-            Part part = Part.of(range, found.revisions());
-            List<HistoryRange> holes = holesIn(range, part);
+            Part part = history.look(state -> Part.of(state, namespace, key, range, reading));
             Map<Long, List<KeyMove>> moves = key == null
-                    ? new PastNamespaces(history, reading).moves(namespace, part.revisions(), holes.isEmpty())
+                    ? new PastNamespaces(history, reading)
+                            .moves(namespace, part.revisions(), part.holes().isEmpty())
                     : Map.of();
-            List<PastCommit> commits = reading.commits(namespace, key, part.revisions(), found.rollbacks());
+            List<PastCommit> commits = reading.commits(namespace, key, part.revisions(), part.rollbacks());
             for (PastCommit commit : commits) {
                 List<KeyMove> own = moves.getOrDefault(commit.revision(), List.of());
                 new Effects(own, reading.expiries(namespace, key, commit.revision())).attachTo(commit);
             }
-            return Holes.attach(new HistoryPage(commits, part.next(), found.oldest()), holes);
+            return Holes.attach(new HistoryPage(commits, part.next(), part.oldest()), part.holes());
         });
-    }
-
-    private record OfNamespace(long oldest, List<Long> revisions, List<Rollbacks.Made> rollbacks) {
-
-        static OfNamespace of(
-                HistoryState historyState,
-                String namespace,
-                @Nullable String key,
-                HistoryRange range,
-                RecordReader reading) {
-            List<Long> revisions = historyState.newestFirst(namespace, key, range);
-            reading.take(historyState, revisions);
-            List<Rollbacks.Made> rollbacks = historyState.stretches().stream()
-                    .flatMap(stretch -> stretch.index().rollbacks(namespace).stream())
-                    .sorted(Comparator.comparingLong(Rollbacks.Made::revision))
-                    .toList();
-            return new OfNamespace(historyState.index().oldestReadable(namespace), revisions, rollbacks);
-        }
     }
 
     /** What was done to any namespace, and what was refused meanwhile. */
     AuditPage audit(HistoryRange range) {
         return read(STORE, reading -> {
-            OfStore found = history.look(historyState -> OfStore.of(historyState, range, reading));
-            Part part = Part.of(range, found.revisions());
+            Part part = history.look(state -> Part.of(state, null, null, range, reading));
             List<AuditEntry> entries = new ArrayList<>();
             for (long revision : part.revisions()) {
                 entries.add(AuditEntries.of(reading.recorded(revision)));
             }
-            long after = part.next().map(HistoryRange::upTo).orElse(range.after());
-            entries.addAll(rejectedRequests.between(after, range.upTo()));
+            entries.addAll(rejectedRequests.between(part.after(), range.upTo()));
             entries.sort(AuditEntries.NEWEST_FIRST);
-            return Holes.attach(new AuditPage(entries, part.next(), found.oldest()), holesIn(range, part));
+            return Holes.attach(new AuditPage(entries, part.next(), part.oldest()), part.holes());
         });
-    }
-
-    /** Those that the page spans. */
-    private List<HistoryRange> holesIn(HistoryRange range, Part part) {
-        long after = part.next().map(HistoryRange::upTo).orElse(range.after());
-        return history.look(HistoryState::holes).stream()
-                .filter(hole -> hole.after() < range.upTo() && hole.upTo() > after)
-                .toList();
-    }
-
-    List<Integer> recordBytes(@Nullable String namespace, @Nullable String key, HistoryRange range) {
-        return history.look(state -> {
-            List<Stretch> stretches = state.stretches();
-            return state.newestFirst(namespace, key, range).stream()
-                    .limit(range.commitsMax())
-                    .map(revision -> HistoryState.body(stretches, revision).length())
-                    .toList();
-        });
-    }
-
-    List<Long> revisions(String namespace, @Nullable String key, HistoryRange range) {
-        return history.look(state -> state.newestFirst(namespace, key, range).stream()
-                .limit(range.commitsMax())
-                .toList());
-    }
-
-    List<CommitStamp> lastCommits(int max) {
-        return history.look(historyState -> historyState.index().newestFirst(HistoryRange.last(max)).stream()
-                .limit(max)
-                .map(revision -> new CommitStamp(revision, historyState.index().millisOf(revision)))
-                .toList());
     }
 
     Optional<AuditEntry> scan(CommitStamp commit, Consumer<AuditChange> action) {
@@ -143,28 +89,41 @@ record HistoryReads(HistoryStore history, RejectedRequests rejectedRequests) {
                 .orElse(RecordLocation.NONE);
     }
 
-    private record OfStore(long oldest, List<Long> revisions) {
-
-        static OfStore of(HistoryState historyState, HistoryRange range, RecordReader reading) {
-            List<Long> revisions = historyState.newestFirst(null, null, range);
-            reading.take(historyState, revisions);
-            return new OfStore(historyState.index().base(), revisions);
-        }
-    }
-
     /**
      * What fits into one page.
      *
      * @param next where the rest begins
+     * @param after the revision before those that the page spans
+     * @param holes those that the page spans
      */
-    private record Part(List<Long> revisions, Optional<HistoryRange> next) {
+    private record Part(
+            List<Long> revisions,
+            Optional<HistoryRange> next,
+            long after,
+            List<HistoryRange> holes,
+            long oldest,
+            List<Rollbacks.Made> rollbacks) {
 
-        /** @param found newest first, one more than fit if there are more */
-        static Part of(HistoryRange range, List<Long> found) {
+        static Part of(
+                HistoryState state,
+                @Nullable String namespace,
+                @Nullable String key,
+                HistoryRange range,
+                RecordReader reading) {
+            List<Long> found = state.newestFirst(namespace, key, range); // one more than fit if there are more
+            reading.take(state, found);
             int max = range.commitsMax();
-            return found.size() <= max
-                    ? new Part(found, Optional.empty())
-                    : new Part(found.subList(0, max), Optional.of(range.upTo(found.get(max))));
+            boolean hasMore = found.size() > max;
+            long after = hasMore ? found.get(max) : range.after();
+            return new Part(
+                    hasMore ? found.subList(0, max) : found,
+                    hasMore ? Optional.of(range.upTo(after)) : Optional.empty(),
+                    after,
+                    state.holes().stream()
+                            .filter(hole -> hole.after() < range.upTo() && hole.upTo() > after)
+                            .toList(),
+                    namespace == null ? state.index().base() : state.index().oldestReadable(namespace),
+                    namespace == null ? List.of() : state.rollbacks(namespace));
         }
     }
 
