@@ -89,7 +89,7 @@ final class HistorySegments {
         boolean hasOthers = !newlyKept.isEmpty() || run.size() < paths().size();
         reader.begin(first.base(), first.baseMillis(), hasOthers || Files.exists(awaited));
         for (SegmentScan segmentScan : run.subList(0, end + 1)) {
-            files.add(read(segmentScan.path(), head.revision(), reader));
+            files.add(read(segmentScan.file().path(), head.revision(), reader));
         }
         keepOthers();
         return true;
@@ -146,17 +146,17 @@ final class HistorySegments {
         List<SegmentScan> run = new ArrayList<>();
         List<Path> paths = paths();
         for (int i = paths.size() - 1; i >= 0; i--) {
-            SegmentScan segmentScan = SegmentScan.of(paths.get(i), head);
-            if (!segmentScan.isUsableBefore(run.isEmpty() ? null : run.get(0))) {
+            try {
+                run.add(0, SegmentScan.of(paths.get(i), head, run.isEmpty() ? null : run.get(0)));
+            } catch (MalformedException e) {
                 log.warn(
                         "[{}] its history has a hole after the file {}, which is damaged or does not lead to the next one ({}); check"
                                 + " that disk, other nodes may have more",
                         node,
-                        segmentScan.path(),
-                        segmentScan.fault());
+                        paths.get(i),
+                        e.getMessage());
                 return run;
             }
-            run.add(0, segmentScan);
         }
         return run;
     }

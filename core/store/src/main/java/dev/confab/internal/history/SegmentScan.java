@@ -9,34 +9,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a file of commits has, without its records. Immutable by agreement.
  *
- * @param read null where not even its header can be read
  * @param hasHead whether one of its records leads to the head that is looked for
  */
-record SegmentScan(Path path, @Nullable SegmentFile read, boolean isWhole, boolean hasHead, String fault) {
+record SegmentScan(SegmentFile file, boolean hasHead) {
 
-    static SegmentScan of(Path path, Head head) throws IOException {
+    /** @throws MalformedException if not even its header can be read, or it does not lead to the next file */
+    static SegmentScan of(Path path, Head head, @Nullable SegmentScan next) throws IOException {
         boolean[] hasHead = {false};
-        try {
-            SegmentFile file = SegmentFile.read(
-                    path,
-                    (body, offset) -> hasHead[0] |= CommitRecord.head(body).equals(head));
-            boolean isWhole = file.isWhole();
-            String fault = isWhole ? "the next one begins elsewhere" : "its end is not whole";
-            return new SegmentScan(path, file, isWhole, hasHead[0], fault);
-        } catch (MalformedException e) {
-            return new SegmentScan(path, null, false, false, String.valueOf(e.getMessage()));
+        SegmentFile file = SegmentFile.read(
+                path, (body, offset) -> hasHead[0] |= CommitRecord.head(body).equals(head));
+        boolean isWhole = file.isWhole();
+        if (next != null && !(isWhole && file.last() == next.file.base())) {
+            throw new MalformedException(isWhole ? "the next one begins elsewhere" : "its end is not whole");
         }
-    }
-
-    boolean isUsableBefore(@Nullable SegmentScan next) {
-        return read != null
-                && (next == null || isWhole && read.last() == next.file().base());
-    }
-
-    SegmentFile file() {
-        if (read == null) {
-            throw new IllegalStateException(path + " cannot be read: " + fault);
-        }
-        return read;
+        return new SegmentScan(file, hasHead[0]);
     }
 }
