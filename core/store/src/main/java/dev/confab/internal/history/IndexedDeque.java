@@ -17,17 +17,15 @@ final class IndexedDeque<T> {
     }
 
     void add(T element) {
-        if (head + size == elements.length) {
-            makeRoom();
-        }
-        elements[head + size++] = element;
+        makeRoom();
+        elements[slot(size)] = element;
+        size++;
     }
 
     void addFirst(T element) {
-        if (head == 0) {
-            makeRoomInFront();
-        }
-        elements[--head] = element;
+        makeRoom();
+        head = slot(-1);
+        elements[head] = element;
         size++;
     }
 
@@ -36,31 +34,28 @@ final class IndexedDeque<T> {
         if (index < 0 || index >= size) {
             throw new IndexOutOfBoundsException("index " + index + " of " + size);
         }
-        return (T) elements[head + index];
+        return (T) elements[slot(index)];
     }
 
     T removeFirst() {
         T first = get(0);
-        elements[head++] = null;
+        elements[head] = null;
+        head = slot(1);
         size--;
         return first;
     }
 
-    /** Half of it at most is empty at the front, so each element is moved once on average. */
-    private void makeRoom() {
-        int capacity = head > elements.length / 2 ? elements.length : elements.length + elements.length / 2;
-        @Nullable Object[] wider = head > elements.length / 2 ? elements : Arrays.copyOf(elements, capacity);
-        System.arraycopy(elements, head, wider, 0, size);
-        Arrays.fill(wider, size, Math.min(wider.length, head + size), null);
-        elements = wider;
-        head = 0;
+    private int slot(int index) {
+        return Math.floorMod(head + index, elements.length);
     }
 
-    private void makeRoomInFront() {
-        int room = size + INITIAL;
-        @Nullable Object[] longer = new Object[room + elements.length];
-        System.arraycopy(elements, 0, longer, room, size);
-        elements = longer;
-        head = room;
+    /** The array is a ring, so elements are moved only when it is full. */
+    private void makeRoom() {
+        if (size == elements.length) {
+            @Nullable Object[] wider = Arrays.copyOfRange(elements, head, head + size + size / 2);
+            System.arraycopy(elements, 0, wider, size - head, head);
+            elements = wider;
+            head = 0;
+        }
     }
 }
