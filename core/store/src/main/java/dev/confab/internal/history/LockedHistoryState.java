@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 final class LockedHistoryState {
 
     private final HistoryState historyState;
-    private final Object lock = new Object();
     private final Queue<ReplicaStep> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waitingCount = new AtomicInteger();
     private @Nullable Consumer<HistoryState> unfinished;
@@ -37,50 +36,40 @@ final class LockedHistoryState {
     }
 
     /** Forgets what waits but for that step. */
-    void waitOnlyFor(ReplicaStep step) {
-        synchronized (lock) {
-            waiting.clear();
-            waitingCount.set(0);
-            add(step);
-        }
+    synchronized void waitOnlyFor(ReplicaStep step) {
+        waiting.clear();
+        waitingCount.set(0);
+        add(step);
     }
 
     /** Takes in what waits. */
-    void takeIn() {
-        synchronized (lock) {
-            finish();
-            while (!waiting.isEmpty()) {
-                ReplicaStep step = waiting.element();
-                Consumer<HistoryState> take = state -> state.take(step);
-                waiting.remove();
-                waitingCount.decrementAndGet();
-                attempt(take, false);
-            }
+    synchronized void takeIn() {
+        finish();
+        while (!waiting.isEmpty()) {
+            ReplicaStep step = waiting.element();
+            Consumer<HistoryState> take = state -> state.take(step);
+            waiting.remove();
+            waitingCount.decrementAndGet();
+            attempt(take, false);
         }
     }
 
     /** Hands over what is known, with all that was applied by now, for as long as the call takes: it must not block. */
-    <T> T look(Function<HistoryState, T> what) {
-        synchronized (lock) {
-            takeIn();
-            return what.apply(historyState);
-        }
+    synchronized <T> T look(Function<HistoryState, T> what) {
+        takeIn();
+        return what.apply(historyState);
     }
 
     /** As {@link #look}, without what waits. */
-    <T> T lookBack(Function<HistoryState, T> what) {
-        synchronized (lock) {
-            finish();
-            return what.apply(historyState);
-        }
+    synchronized <T> T lookBack(Function<HistoryState, T> what) {
+        finish();
+        return what.apply(historyState);
     }
 
     /** Changes what is known, without what waits. */
-    void change(Consumer<HistoryState> how) {
-        synchronized (lock) {
-            finish();
-            attempt(how, false);
-        }
+    synchronized void change(Consumer<HistoryState> how) {
+        finish();
+        attempt(how, false);
     }
 
     private void finish() {
