@@ -11,30 +11,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Some of the entries of an {@link EntryTable}, without an object for each: a hash table with linear probing, at most half full, in an
  * array of texts and one of numbers. Immutable.
+ *
+ * @param texts key, value, key, value; null in a free slot
+ * @param stamps version, revision; two ints for each where one of the chunk needs more than 32 bits
  */
-final class EntryChunk {
+@SuppressWarnings("ArrayRecordComponent") // chunks are never compared
+record EntryChunk(@Nullable String[] texts, int[] stamps) {
 
     static final EntryChunk EMPTY = new Filling(0).build();
 
     /** Up to this size a chunk has four slots per entry instead of two: collisions slow reads down, and small tables can afford the room. */
     private static final int SPARSE_SLOTS_MAX = 128;
-
-    private final @Nullable String[] texts; // key, value, key, value; null in a free slot
-    private final int[] stamps; // version, revision; two ints for each where one of the chunk needs more than 32 bits
-
-    EntryChunk(@Nullable String[] texts, int[] stamps) {
-        this.texts = texts;
-        this.stamps = stamps;
-    }
-
-    @Nullable
-    String[] texts() {
-        return texts;
-    }
-
-    int[] stamps() {
-        return stamps;
-    }
 
     /** Keys of one application share long prefixes, so their hashes do not differ enough (Fibonacci hashing). */
     static int spread(String key) {

@@ -8,13 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the parts of a request against the {@link Limits} of a state. Each method returns the refusal, or null. Pure. */
-final class LimitChecks {
-
-    private final State before;
-
-    LimitChecks(State before) {
-        this.before = before;
-    }
+record LimitChecks(State before) {
 
     @Nullable
     Decision causeTooLong(Cause cause) {

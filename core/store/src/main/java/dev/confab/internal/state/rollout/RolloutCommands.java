@@ -22,10 +22,7 @@ import java.util.stream.Stream;
  * Decides the commands for rollouts; limits and schemas are left to the caller. Its texts are part of commits, so they change only with
  * the cluster's rules. Pure.
  */
-public final class RolloutCommands {
-
-    private final State state;
-    private final Cause cause;
+public record RolloutCommands(State state, Cause cause) {
 
     /** What a command leads to. */
     public sealed interface Result {
@@ -43,11 +40,6 @@ public final class RolloutCommands {
          * @param entries the changes of records and candidates
          */
         record Accepted(Cause cause, List<Change> values, List<Change> entries) implements Result {}
-    }
-
-    public RolloutCommands(State state, Cause cause) {
-        this.state = state;
-        this.cause = cause;
     }
 
     /** Starts one with those operations, which name each key once. */
