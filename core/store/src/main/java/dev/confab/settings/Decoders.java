@@ -1,6 +1,6 @@
 package dev.confab.settings;
 
-import dev.confab.internal.settings.DecodersAccess;
+import dev.confab.internal.settings.Binder;
 import dev.confab.internal.settings.TypeDecoder;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.Objects;
 public final class Decoders {
 
     static {
-        DecodersAccess.DECODERS.register(decoders -> decoders.types);
+        Binder.DECODERS.register(decoders -> decoders.types);
     }
 
     private final Map<Class<?>, TypeDecoder<?>> types;

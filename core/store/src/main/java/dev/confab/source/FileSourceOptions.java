@@ -2,7 +2,6 @@ package dev.confab.source;
 
 import dev.confab.format.ConfigFormat;
 import dev.confab.format.FormatLimits;
-import dev.confab.internal.source.FileSourceOptionsAccess;
 import dev.confab.internal.source.SourceOptions;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.SystemNamespaces;
@@ -25,7 +24,7 @@ public final class FileSourceOptions {
     private static final Duration MOST = Duration.ofDays(1);
 
     static {
-        FileSourceOptionsAccess.OPTIONS.register(options -> options.values);
+        SourceOptions.OF.register(options -> options.values);
     }
 
     final SourceOptions values;

@@ -2,7 +2,6 @@ package dev.confab.watch;
 
 import dev.confab.internal.watch.Selection;
 import dev.confab.internal.watch.Start;
-import dev.confab.internal.watch.WatchAccess;
 import dev.confab.internal.watch.WatchRequest;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -18,7 +17,7 @@ public final class Watch {
     public static final int QUEUE_MAX = 1_000;
 
     static {
-        WatchAccess.WATCH.register(Watch::request);
+        WatchRequest.OF.register(Watch::request);
     }
 
     private final Selection selection;

@@ -1,7 +1,9 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.access.ApiAccess;
 import dev.confab.settings.Decoders;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +12,10 @@ import org.jspecify.annotations.Nullable;
  * out once, when it is made. Immutable.
  */
 public final class Binder<T> {
+
+    /** What a binder needs of {@link Decoders}. */
+    public static final ApiAccess<Function<Decoders, Map<Class<?>, TypeDecoder<?>>>> DECODERS =
+            ApiAccess.to(Decoders.class);
 
     private final Class<T> type;
     private final Map<Class<?>, TypeDecoder<?>> decoders;
@@ -40,7 +46,7 @@ public final class Binder<T> {
 
     /** As {@link #of(Class)}, with decoders of the application. */
     public static <T> Binder<T> of(Class<T> type, Decoders decoders) {
-        return new Binder<>(type, byType(decoders), null);
+        return new Binder<>(type, DECODERS.get().apply(decoders), null);
     }
 
     /** Returns the binder of a record whose parts have their defaults from that instance. */
@@ -50,17 +56,13 @@ public final class Binder<T> {
 
     /** As {@link #of(Record)}, with decoders of the application. */
     public static <T extends Record> Binder<T> of(T defaults, Decoders decoders) {
-        return over(defaults, byType(decoders));
+        return over(defaults, DECODERS.get().apply(decoders));
     }
 
     private static <T extends Record> Binder<T> over(T defaults, Map<Class<?>, TypeDecoder<?>> decoders) {
         @SuppressWarnings("unchecked") // a record has no subclasses
         Class<T> type = (Class<T>) defaults.getClass();
         return new Binder<>(type, decoders, defaults);
-    }
-
-    private static Map<Class<?>, TypeDecoder<?>> byType(Decoders decoders) {
-        return DecodersAccess.DECODERS.get().byType(decoders);
     }
 
     /** Whether both make the same of equal texts, but for their defaults. */

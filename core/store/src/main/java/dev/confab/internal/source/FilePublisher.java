@@ -85,7 +85,7 @@ public final class FilePublisher {
 
     /** @param wake asks for another {@link #onTick} soon; called on any thread */
     public FilePublisher(FileSourceOptions given, PublicationTarget target, Runnable wake) {
-        this.options = FileSourceOptionsAccess.OPTIONS.get().values(given);
+        this.options = SourceOptions.OF.get().apply(given);
         this.target = target;
         this.disk = new WatchedFiles(options.location());
         this.wake = wake;

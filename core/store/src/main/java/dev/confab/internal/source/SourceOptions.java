@@ -1,13 +1,16 @@
 package dev.confab.internal.source;
 
 import dev.confab.format.FormatLimits;
+import dev.confab.internal.access.ApiAccess;
 import dev.confab.model.ImportMode;
+import dev.confab.source.FileSourceOptions;
 import dev.confab.source.SourceProblem;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,10 @@ public record SourceOptions(
         @Nullable String author,
         Supplier<Optional<String>> gitRevision,
         Consumer<SourceProblem> onProblem) {
+
+    /** What a source needs of its {@link FileSourceOptions}. */
+    public static final ApiAccess<Function<FileSourceOptions, SourceOptions>> OF =
+            ApiAccess.to(FileSourceOptions.class);
 
     /** Where the files are, and the bounds on each. Immutable. */
     public record Location(Path path, boolean isDirectory, FormatLimits limits) {}

@@ -1,8 +1,10 @@
 package dev.confab.internal.watch;
 
+import dev.confab.internal.access.ApiAccess;
 import dev.confab.watch.Delivery;
 import dev.confab.watch.Watch;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +20,11 @@ public record WatchRequest(
         int queueMax,
         @Nullable Executor executor) {
 
+    /** What the node needs of a {@link Watch}. */
+    public static final ApiAccess<Function<Watch, WatchRequest>> OF = ApiAccess.to(Watch.class);
+
     static WatchRequest of(Watch watch) {
-        return WatchAccess.WATCH.get().request(watch);
+        return OF.get().apply(watch);
     }
 
     /** Keys and mode, for logs and messages. */
