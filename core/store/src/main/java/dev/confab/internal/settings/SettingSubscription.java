@@ -1,9 +1,7 @@
 package dev.confab.internal.settings;
 
-import dev.confab.internal.concurrent.CallTotals;
 import dev.confab.internal.concurrent.CoalescingTask;
 import dev.confab.internal.concurrent.Retry;
-import dev.confab.internal.replica.CandidateFaults;
 import dev.confab.internal.seal.WithheldException;
 import dev.confab.internal.text.Log;
 import dev.confab.settings.SettingListener;
@@ -13,7 +11,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Brings a setting's newest value to one listener. Thread-safe; user code runs with no lock held. */
@@ -23,8 +20,7 @@ final class SettingSubscription<T> implements Subscription {
 
     private final SettingUpdater<T> updater;
     private final SettingListener<? super T> listener;
-    private final LongSupplier nanoTime;
-    private final CallTotals calls;
+    private final SettingHub hub;
     private final CoalescingTask coalescingTask;
     private SettingValue<T> heard; // confined to the turns
     private volatile @Nullable Told told;
@@ -32,15 +28,10 @@ final class SettingSubscription<T> implements Subscription {
 
     /** @param own where the listener runs; null for the shared threads */
     SettingSubscription(
-            SettingUpdater<T> updater,
-            SettingListener<? super T> listener,
-            Executor shared,
-            @Nullable Executor own,
-            LongSupplier nanoTime) {
+            SettingUpdater<T> updater, SettingListener<? super T> listener, Executor shared, @Nullable Executor own) {
         this.updater = updater;
         this.listener = listener;
-        this.nanoTime = nanoTime;
-        this.calls = updater.binding().hub().listenerCalls();
+        this.hub = updater.binding().hub();
         this.heard = updater.current();
         this.coalescingTask = new CoalescingTask(shared, own, this::tell, this::failed);
     }
@@ -81,29 +72,29 @@ final class SettingSubscription<T> implements Subscription {
         SettingValue<T> now = updater.current();
         boolean isReordered = before.value() != now.value() && updater.binding().isReordered(now.value());
         if (!isClosed && (isReordered || !SafeEquality.areEqual(before.value(), now.value()))) {
-            long start = nanoTime.getAsLong();
+            long start = hub.nanoTime().getAsLong();
             try {
                 listener.onChange(before.value(), now.value());
             } catch (Throwable e) {
                 Retry.rethrowShortage(e);
-                CandidateFaults faults = updater.binding().hub().faults();
                 now.forNode()
-                        .forEach(each -> faults.report(
-                                each.rollout(),
-                                "a listener of " + updater + " threw "
-                                        + e.getClass().getName()));
+                        .forEach(each -> hub.faults()
+                                .report(
+                                        each.rollout(),
+                                        "a listener of " + updater + " threw "
+                                                + e.getClass().getName()));
                 failed(e);
             }
             heard = now; // what follows may run out of memory
-            long tookNanos = nanoTime.getAsLong() - start;
+            long tookNanos = hub.nanoTime().getAsLong() - start;
             told = new Told(updater.toString(), now.origin().revision(), Duration.ofNanos(tookNanos));
-            calls.returned(tookNanos);
+            hub.listenerCalls().returned(tookNanos);
         }
         heard = now;
     }
 
     private void failed(Throwable cause) {
-        calls.failed();
+        hub.listenerCalls().failed();
         log.error(
                 "{}: a listener failed at version={}, or its executor took no task; it stays subscribed",
                 updater,

@@ -83,9 +83,8 @@ public abstract class SettingUpdater<T> {
 
     /** @param own where the listener runs; null for the shared threads */
     public final Subscription listen(SettingListener<? super T> listener, @Nullable Executor own) {
-        SettingHub hub = binding().hub();
-        Executor shared = hub.listeners().add(this);
-        SettingSubscription<T> subscription = new SettingSubscription<>(this, listener, shared, own, hub.nanoTime());
+        Executor shared = binding().hub().listeners().add(this);
+        SettingSubscription<T> subscription = new SettingSubscription<>(this, listener, shared, own);
         followers.add(subscription);
         current(); // wakes it where it rests
         subscription.signal(); // it may have changed meanwhile

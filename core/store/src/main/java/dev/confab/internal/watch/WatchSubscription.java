@@ -1,6 +1,5 @@
 package dev.confab.internal.watch;
 
-import dev.confab.internal.concurrent.CallTotals;
 import dev.confab.internal.concurrent.CoalescingTask;
 import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.replica.LayeredView;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -34,14 +32,11 @@ final class WatchSubscription implements Subscription {
     private static final int LOGGED_KEYS_MAX = 10;
     private static final Supplier<Optional<WatchEvent>> NOTHING = Optional::empty;
 
-    private final String node;
     private final Object subject;
     private final String namespace;
     private final WatchRequest request;
     private final Listener listener;
     private final CoalescingTask task;
-    private final LongSupplier nanoTime;
-    private final CallTotals calls;
     private final WatchHub hub;
     private @Nullable Mailbox mailbox; // null once closed: a handle that is kept keeps no values alive
     private volatile @Nullable Told told;
@@ -52,10 +47,7 @@ final class WatchSubscription implements Subscription {
     private record Waiter(long revision, CompletableFuture<Void> done) {}
 
     WatchSubscription(WatchHub hub, Object subject, WatchRequest request, Listener listener, Mailbox mailbox) {
-        this.node = hub.node();
         this.task = new CoalescingTask(hub.executor(), request.executor(), this::work, this::rejected);
-        this.nanoTime = hub.nanoTime();
-        this.calls = hub.listenerCalls();
         this.hub = hub;
         this.subject = subject;
         this.namespace = subject.toString();
@@ -139,7 +131,11 @@ final class WatchSubscription implements Subscription {
     }
 
     private void rejected(Throwable cause) {
-        log.warn("[{}] the executor of {} takes no task: {}; retrying until it ends", node, this, cause.toString());
+        log.warn(
+                "[{}] the executor of {} takes no task: {}; retrying until it ends",
+                hub.node(),
+                this,
+                cause.toString());
     }
 
     private void work() {
@@ -151,7 +147,8 @@ final class WatchSubscription implements Subscription {
             try {
                 next.get().filter(event -> !isClosed()).ifPresent(this::tell);
             } catch (RuntimeException e) {
-                log.error("[{}] an event for {} is lost; please report this", node, this, WithheldException.of(e));
+                log.error(
+                        "[{}] an event for {} is lost; please report this", hub.node(), this, WithheldException.of(e));
             }
             taken = null;
         }
@@ -169,25 +166,25 @@ final class WatchSubscription implements Subscription {
     }
 
     private void tell(WatchEvent event) {
-        long start = nanoTime.getAsLong();
+        long start = hub.nanoTime().getAsLong();
         try {
             listener.onChange(event);
         } catch (Throwable e) { // whatever it throws, it stays subscribed and its thread lives on
             Retry.rethrowShortage(e);
-            calls.failed();
+            hub.listenerCalls().failed();
             hub.onListenerFailed(this, event, e);
             log.error(
                     "[{}] {} failed at revision={} keys={}; it stays subscribed",
-                    node,
+                    hub.node(),
                     this,
                     event.revision(),
                     firstKeys(event),
                     hub.isAnySealed(namespaces()) ? WithheldException.of(e) : e);
         }
         taken = NOTHING; // what follows may run out of memory
-        long tookNanos = nanoTime.getAsLong() - start;
+        long tookNanos = hub.nanoTime().getAsLong() - start;
         told = new Told(request.toString(), event.revision(), Duration.ofNanos(tookNanos));
-        calls.returned(tookNanos);
+        hub.listenerCalls().returned(tookNanos);
     }
 
     private synchronized boolean isClosed() {
