@@ -1,11 +1,17 @@
 package dev.confab.internal.health;
 
+import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.transport.ConnectionState;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.voters.NodeContext;
+import dev.confab.internal.write.Writer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,35 +24,32 @@ public final class LeaderReachability {
     static final Duration PROBE_INTERVAL = Duration.ofSeconds(5);
 
     private static final Duration PROBE_LOST_AFTER = Duration.ofSeconds(15);
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(4);
     private static final Log log = Log.of(LeaderReachability.class);
     private static final String PROBLEM =
             "this node cannot reach the leader, although other nodes do: its writes fail, and changes reach it late;"
                     + " repair the network between them, or transfer the leadership to a voter that all nodes reach";
 
-    /** What it needs of its node. */
-    public interface Host {
-
-        /** Whether this node votes and knows no leader, or cannot connect to a living peer. */
-        boolean suspectsPartition();
-
-        /** Returns a future that fails if no leader answers. */
-        CompletableFuture<?> probeLeader();
-
-        /** Whether a leader has confirmed this node's view after that time, through any node. */
-        boolean isConfirmedSince(long nanos);
-    }
-
-    private final PeerId self;
-    private final Host host;
+    private final NodeContext context;
+    private final BooleanSupplier isVoter;
+    private final Supplier<Optional<PeerId>> leader;
+    private final Writer writer;
     private final LongSupplier nanoTime;
     private @Nullable CompletableFuture<?> probe;
     private boolean suspectedBefore;
     private long checkedNanos;
     private volatile boolean isUnreachable;
 
-    public LeaderReachability(PeerId self, Host host, LongSupplier nanoTime) {
-        this.self = self;
-        this.host = host;
+    public LeaderReachability(
+            NodeContext context,
+            BooleanSupplier isVoter,
+            Supplier<Optional<PeerId>> leader,
+            Writer writer,
+            LongSupplier nanoTime) {
+        this.context = context;
+        this.isVoter = isVoter;
+        this.leader = leader;
+        this.writer = writer;
         this.nanoTime = nanoTime;
         this.checkedNanos = nanoTime.getAsLong();
     }
@@ -61,15 +64,35 @@ public final class LeaderReachability {
         if (now - checkedNanos < (probe == null || probe.isDone() ? PROBE_INTERVAL : PROBE_LOST_AFTER).toNanos()) {
             return;
         }
-        boolean suspectsPartition =
-                host.suspectsPartition() && host.isConfirmedSince(checkedNanos - PROBE_INTERVAL.toNanos());
+        boolean suspectsPartition = suspectsPartition() && isConfirmedSince(checkedNanos - PROBE_INTERVAL.toNanos());
         boolean hasFailed = suspectsPartition && probe != null && probe.isCompletedExceptionally();
         if (hasFailed && !isUnreachable) {
-            log.warn("[{}] {}", self, PROBLEM);
+            log.warn("[{}] {}", context.options().node(), PROBLEM);
         }
         isUnreachable = hasFailed;
-        probe = suspectsPartition && suspectedBefore ? host.probeLeader() : null;
+        probe = suspectsPartition && suspectedBefore ? writer.sync(ANSWER_MAX) : null; // fails if no leader answers
         suspectedBefore = suspectsPartition;
         checkedNanos = now;
+    }
+
+    /**
+     * Whether this node votes and knows no leader, or cannot connect to a living peer. Any peer counts: it may have become the leader since
+     * this node last heard it.
+     */
+    private boolean suspectsPartition() {
+        if (context.route().isProgressing()
+                || leader.get().equals(Optional.of(context.options().node()))) {
+            return false;
+        }
+        return (isVoter.getAsBoolean() && leader.get().isEmpty())
+                || context.gossip().peers().stream()
+                        .anyMatch(peer -> context.transport().state(peer.address()) == ConnectionState.RECONNECTING);
+    }
+
+    /** Whether a leader has confirmed this node's view after that time, through any node. */
+    private boolean isConfirmedSince(long nanos) {
+        long now = nanoTime.getAsLong();
+        Epoch epoch = context.replica().state().head().epoch();
+        return context.gossip().viewAge().nanos(epoch, now).orElse(Long.MAX_VALUE) < now - nanos;
     }
 }

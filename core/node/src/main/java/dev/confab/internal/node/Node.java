@@ -128,7 +128,7 @@ public final class Node implements AutoCloseable {
                 agreement.lifecycle,
                 network.connection,
                 network.contacts,
-                new LeaderReachability(name, new LeaderContact(context, cluster, writing.writer), System::nanoTime));
+                new LeaderReachability(context, cluster::isVoter, cluster::leader, writing.writer, System::nanoTime));
         this.liveness = new Liveness(threads.supervisor(), nodeHealth::mayHaveOnlyCopy, random, System::nanoTime);
         this.problems = new NodeProblems(
                 context, local, agreement.lifecycle, rollouts, permissions, nodeHealth, agreement.backups);
