@@ -11,6 +11,7 @@ import dev.confab.internal.gossip.transport.VoterNames;
 import dev.confab.internal.gossip.wire.UnknownMessageException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.raft.DenialTable;
 import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.access.MissingRight;
@@ -82,15 +83,17 @@ final class LeaderQuestions {
         return context.route().ask(SUBJECT, token, payload, ANSWER_MAX);
     }
 
-    /** The table advises grants, so a node can name nobody but itself, a user whose token it has, or a token file. */
+    /**
+     * Counts a request that a node has denied before it came here. The table advises grants, so a node can name nobody but itself, a user
+     * whose token it has, or a token file.
+     */
     private static byte[] count(Ledger own, Caller proven, WireReader report) {
         String named = report.readString(Caller.BYTES_MAX);
-        own.countDenial(
-                new MissingRight(
-                        named.startsWith("token:") ? named : proven.principal(),
-                        readText(report),
-                        Right.valueOf(readText(report))),
-                Instant.now());
+        MissingRight missing = new MissingRight(
+                named.startsWith("token:") ? named : proven.principal(),
+                readText(report),
+                Right.valueOf(readText(report)));
+        own.denials().ifPresent(table -> table.add(List.of(missing), true, Instant.now()));
         return new byte[0];
     }
 
@@ -111,7 +114,9 @@ final class LeaderQuestions {
                 context.callers()
                         .prove(from.certificate(), token)
                         .thenApply(caller -> encodeTexts(caller.principals()));
-            case DENIALS -> CompletableFuture.completedFuture(encodeDenials(own.denials()));
+            case DENIALS ->
+                CompletableFuture.completedFuture(
+                        encodeDenials(own.denials().map(DenialTable::list).orElse(List.of())));
             case OBJECTIONS ->
                 optionsSurvey
                         .ask(

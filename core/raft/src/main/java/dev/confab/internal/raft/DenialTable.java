@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /** Counts the rights that callers lacked, in memory only. The leader logs each line of the table once. Thread-safe. */
-final class DenialTable {
+public final class DenialTable {
 
     /** How many lines are kept; the one that was counted longest ago makes room. */
     static final int LINES_MAX = 1_000;
@@ -43,7 +43,7 @@ final class DenialTable {
         this.isLeader = isLeader;
     }
 
-    synchronized void add(List<MissingRight> missing, boolean isEnforced, Instant time) {
+    public synchronized void add(List<MissingRight> missing, boolean isEnforced, Instant time) {
         for (MissingRight each : missing) {
             Key key = new Key(each, isEnforced);
             Line before = lines.remove(key);
@@ -64,8 +64,8 @@ final class DenialTable {
                                 caller, key.missing().namespace(), key.missing().right()));
     }
 
-    /** Returns the lines, the most recent first. */
-    synchronized List<Denial> list() {
+    /** Returns the lines, the most recent first; at most {@link #LINES_MAX}. */
+    public synchronized List<Denial> list() {
         List<Denial> denials = new ArrayList<>();
         lines.forEach((key, line) -> denials.add(new Denial(
                 key.missing().principal(),

@@ -1,12 +1,9 @@
 package dev.confab.internal.raft;
 
-import dev.confab.access.Denial;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Caller;
-import dev.confab.internal.state.access.MissingRight;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,11 +46,8 @@ public interface Ledger extends AutoCloseable {
      */
     CompletableFuture<State> stopWrites();
 
-    /** The rights that callers lacked since this ledger was opened, the most recent first; at most 1,000. */
-    List<Denial> denials();
-
-    /** Counts a request that a node has denied before it came here. */
-    void countDenial(MissingRight missing, Instant time);
+    /** The rights that callers lacked since this ledger was opened; empty while it is not open. */
+    Optional<DenialTable> denials();
 
     /** Who leads, as far as this voter knows. */
     Optional<PeerId> leader();

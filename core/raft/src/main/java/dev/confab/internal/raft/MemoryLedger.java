@@ -1,13 +1,10 @@
 package dev.confab.internal.raft;
 
-import dev.confab.access.Denial;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Caller;
-import dev.confab.internal.state.access.MissingRight;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -53,13 +50,8 @@ public final class MemoryLedger implements Ledger {
     }
 
     @Override
-    public List<Denial> denials() {
-        return stateMachine.denials().list();
-    }
-
-    @Override
-    public void countDenial(MissingRight missing, Instant time) {
-        stateMachine.denials().add(List.of(missing), true, time);
+    public Optional<DenialTable> denials() {
+        return Optional.of(stateMachine.denials());
     }
 
     @Override

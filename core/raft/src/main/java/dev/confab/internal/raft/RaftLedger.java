@@ -1,6 +1,5 @@
 package dev.confab.internal.raft;
 
-import dev.confab.access.Denial;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.transport.Transport;
@@ -17,7 +16,6 @@ import dev.confab.internal.raft.storage.AcknowledgedPositionStore;
 import dev.confab.internal.raft.storage.ConfigurationFile;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Caller;
-import dev.confab.internal.state.access.MissingRight;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.MissingCode;
 import io.atomix.protocols.raft.RaftServer;
@@ -26,7 +24,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -237,13 +234,8 @@ public final class RaftLedger implements Ledger {
     }
 
     @Override
-    public List<Denial> denials() {
-        return stateMachine.denials().list();
-    }
-
-    @Override
-    public void countDenial(MissingRight missing, Instant time) {
-        stateMachine.denials().add(List.of(missing), true, time);
+    public Optional<DenialTable> denials() {
+        return Optional.of(stateMachine.denials());
     }
 
     /** This node with its disk, as the group counts it. */

@@ -1,11 +1,9 @@
 package dev.confab.internal.raft;
 
-import dev.confab.access.Denial;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.raft.engine.RaftThreads;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Caller;
-import dev.confab.internal.state.access.MissingRight;
 import dev.confab.internal.supervision.Supervisor;
 import dev.confab.internal.supervision.Vitals;
 import dev.confab.internal.text.Log;
@@ -13,7 +11,6 @@ import dev.confab.internal.text.MissingCode;
 import dev.confab.internal.text.Shortage;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -111,13 +108,8 @@ public final class ReopeningLedger implements Ledger {
     }
 
     @Override
-    public List<Denial> denials() {
-        return current().map(Ledger::denials).orElse(List.of());
-    }
-
-    @Override
-    public void countDenial(MissingRight missing, Instant time) {
-        current().ifPresent(open -> open.countDenial(missing, time));
+    public Optional<DenialTable> denials() {
+        return current().flatMap(Ledger::denials);
     }
 
     @Override

@@ -68,7 +68,9 @@ abstract class LedgerContract {
                 .join();
 
         assertThat(MissingRight.in(answers.get(0).decision())).isPresent();
-        assertThat(ledger.denials()).extracting(Denial::principal).containsExactly("cert:orders");
+        assertThat(ledger.denials().orElseThrow().list())
+                .extracting(Denial::principal)
+                .containsExactly("cert:orders");
     }
 
     @Test
