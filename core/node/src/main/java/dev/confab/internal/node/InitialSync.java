@@ -43,21 +43,15 @@ record InitialSync(
 
     private static final Duration CATCH_UP_MAX = Duration.ofSeconds(10);
 
-    /** Finds out when a node is ready. */
-    interface Check {
-
-        /** Returns at once; the result goes to the node's {@link Readiness}. */
-        void begin();
-    }
-
-    /** Returns the check that fits the node's options. */
-    static Check of(NodeContext context, LocalState local, Writer writer, Agreement agreement) {
+    /** Begins the check that fits the node's options. Returns at once; the result goes to the node's {@link Readiness}. */
+    static void beginCheck(NodeContext context, LocalState local, Writer writer, Agreement agreement) {
         VoteEligibility eligibility = new VoteEligibility(context);
         if (context.options().isReplaceable() && context.mayVote()) {
-            return new PodReadiness(context, local, writer, agreement, eligibility);
+            new PodReadiness(context, local, writer, agreement, eligibility).begin();
+            return;
         }
         Supplier<Collection<Head>> peers = () -> context.peerProgress().heads().values();
-        return new InitialSync(context.options(), local, writer, context.threads(), context.readiness(), peers)::begin;
+        new InitialSync(context.options(), local, writer, context.threads(), context.readiness(), peers).begin();
     }
 
     /** Asks the leader for its revision. */

@@ -171,7 +171,7 @@ public final class Node implements AutoCloseable {
     }
 
     private void open(boolean hasBeans) {
-        InitialSync.of(context, local, writing.writer, agreement).begin(); // before others change what it looks at
+        InitialSync.beginCheck(context, local, writing.writer, agreement); // before others change what it looks at
         network.open();
         if (hasBeans) {
             reads.beans().expect();

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  * able to take over a vote: it has the whole state, a voter's certificate, a recent enough release and a writable directory, and the leader
  * knows it. The checks are repeated until all pass; after that the node stays ready. Confined to the node loop, except for {@link #begin}.
  */
-final class PodReadiness implements InitialSync.Check {
+final class PodReadiness {
 
     private static final Log log = Log.of(PodReadiness.class);
     private static final Duration RETRY_MIN = Duration.ofMillis(50);
@@ -70,8 +70,7 @@ final class PodReadiness implements InitialSync.Check {
     }
 
     /** A restarted container that had joined needs nobody else. Catching up may raise the rules, so the vote is checked again after it. */
-    @Override
-    public void begin() {
+    void begin() {
         context.readiness().refuseFallback();
         floor.ifPresent(BackupFloor::refresh);
         List<Step> steps = JoinedFile.covers(directory.path(), head())
