@@ -12,6 +12,7 @@ import dev.confab.internal.state.Request;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.InterruptedRollouts;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.write.BatchFactory;
 import dev.confab.model.RequestId;
 import java.util.List;
 import java.util.Optional;
@@ -101,7 +102,7 @@ public final class FirstCommitProposer {
     /** No abort was lost, so open rollouts go on. */
     private CompletableFuture<?> proposeContinuation(Ledger own, State closed, Epoch next) {
         Request first = first(new Command.Recover(closed, next, true), "continued after an orderly end");
-        return proposeParts(own, FirstBatches.of(first, List.of()), next.counter());
+        return proposeParts(own, BatchFactory.ofFirst(first, List.of()), next.counter());
     }
 
     private CompletableFuture<?> propose(Ledger own, Request first, State known, Epoch next) {
@@ -110,7 +111,7 @@ public final class FirstCommitProposer {
         List<Request> following = rollouts.commands().stream()
                 .map(command -> request(command, "", next, known.revision() + 1))
                 .toList();
-        CompletableFuture<?> last = proposeParts(own, FirstBatches.of(first, following), epoch);
+        CompletableFuture<?> last = proposeParts(own, BatchFactory.ofFirst(first, following), epoch);
         return following.isEmpty()
                 ? last
                 : last.thenRun(() -> log.warn("[{}] epoch {} has begun{}", replica.node(), epoch, rollouts.describe()));

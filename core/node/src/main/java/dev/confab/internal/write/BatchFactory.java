@@ -9,6 +9,7 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Request;
 import dev.confab.internal.state.codec.RequestCodec;
 import dev.confab.model.RequestId;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -37,8 +38,32 @@ public final class BatchFactory {
         return writer.toBytes();
     }
 
+    /**
+     * Cuts the first request of a ledger, which may hold a whole state, into entries of the log. Returns the batches, to be proposed one
+     * after the other.
+     *
+     * @param following are decided in the same entry as the first request, so nothing comes between. Together they must fit into one
+     */
+    public static List<byte[]> ofFirst(Request first, List<Request> following) {
+        byte[] encoded = RequestCodec.encode(first);
+        // An empty last part leaves the whole entry to those that follow.
+        int count = partCount(encoded) + (following.isEmpty() ? 0 : 1);
+        List<byte[]> batches = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            List<Request> others = i == count - 1 ? following : List.of();
+            WireWriter batch = WireWriter.create().writeCount(1 + others.size());
+            RequestCodec.writePart(batch, part(first, encoded, i, count));
+            // As parts, because a ledger without a state takes whole requests only if they are of the first rules.
+            for (Request other : others) {
+                RequestCodec.writePart(batch, part(other, RequestCodec.encode(other), 0, 1));
+            }
+            batches.add(batch.toBytes());
+        }
+        return batches;
+    }
+
     /** How many parts a request of those bytes needs. */
-    public static int partCount(byte[] encoded) {
+    static int partCount(byte[] encoded) {
         return (encoded.length + PART_BYTES - 1) / PART_BYTES;
     }
 
