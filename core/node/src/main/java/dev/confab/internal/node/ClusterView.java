@@ -1,17 +1,16 @@
 package dev.confab.internal.node;
 
 import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.voters.Location;
+import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.PeerProgress;
 import dev.confab.internal.voters.Placement;
 import dev.confab.internal.voters.VoterLifecycle;
 import dev.confab.internal.watch.ListenerRegistry;
-import dev.confab.internal.write.LeaderRoute;
 import dev.confab.runtime.PeerEvent;
 import dev.confab.runtime.PeerListener;
 import dev.confab.watch.Subscription;
@@ -25,34 +24,25 @@ import java.util.stream.Stream;
 /** What a node knows of the cluster: who is there, who votes, who leads. Answers from this process, at once. Thread-safe. */
 public final class ClusterView {
 
-    private final Gossip gossip;
-    private final LeaderRoute route;
+    private final NodeContext context;
     private final VoterLifecycle voterLifecycle;
     private final ListenerRegistry<PeerEvent> watches;
-    private final PeerProgress peerProgress;
 
-    ClusterView(
-            Gossip gossip,
-            LeaderRoute route,
-            VoterLifecycle voterLifecycle,
-            ListenerRegistry<PeerEvent> watches,
-            PeerProgress peerProgress) {
-        this.gossip = gossip;
-        this.route = route;
+    ClusterView(NodeContext context, VoterLifecycle voterLifecycle, ListenerRegistry<PeerEvent> watches) {
+        this.context = context;
         this.voterLifecycle = voterLifecycle;
         this.watches = watches;
-        this.peerProgress = peerProgress;
     }
 
     /** This node, as others know it. */
     public Member self() {
-        return gossip.self();
+        return context.gossip().self();
     }
 
     /** All other nodes that this one knows, the gone among them. */
     public List<MemberView> peers() {
         PeerId self = self().id();
-        return gossip.members().values().stream()
+        return context.gossip().members().values().stream()
                 .filter(row -> !row.member().id().equals(self))
                 .toList();
     }
@@ -79,11 +69,13 @@ public final class ClusterView {
 
     /** Who leads, as far as this node knows. */
     public Optional<PeerId> leader() {
-        return route.confirmedLeader().filter(leader -> isVoter() || !isGone(leader)); // only voters hear of elections
+        return context.route()
+                .confirmedLeader()
+                .filter(leader -> isVoter() || !isGone(leader)); // only voters hear of elections
     }
 
     private boolean isGone(PeerId node) {
-        MemberView row = gossip.members().get(node);
+        MemberView row = context.gossip().members().get(node);
         return row != null && row.member().state().isGone();
     }
 
@@ -107,7 +99,7 @@ public final class ClusterView {
     /** Where those voters are. One that this node does not know counts as gone. */
     public Placement placementOf(List<PeerId> voters) {
         List<Location> living = voters.stream()
-                .flatMap(voter -> Stream.ofNullable(gossip.members().get(voter)))
+                .flatMap(voter -> Stream.ofNullable(context.gossip().members().get(voter)))
                 .map(MemberView::member)
                 .filter(voter -> !voter.state().isGone())
                 .map(voter -> Location.of(voter.nodeMetadata()))
@@ -127,7 +119,7 @@ public final class ClusterView {
         (own.isEmpty() ? heard : own.stream())
                 .forEach(voter -> addresses.put(
                         voter.name(),
-                        gossip.addressOf(voter).map(Object::toString).orElse("")));
+                        context.gossip().addressOf(voter).map(Object::toString).orElse("")));
         return addresses;
     }
 
@@ -150,6 +142,6 @@ public final class ClusterView {
 
     /** What other nodes said of themselves. */
     PeerProgress peerProgress() {
-        return peerProgress;
+        return context.peerProgress();
     }
 }

@@ -120,8 +120,7 @@ public final class Node implements AutoCloseable {
         this.voterAdmin =
                 new VoterAdmin(writing.writer, agreement.changes, agreement.rulesUpgrade, new PendingFutures());
         this.permissions = new Permissions(context, agreement.lifecycle, writing.writer, network.tokenVerifier);
-        this.cluster = new ClusterView(
-                network.gossip, network.route, agreement.lifecycle, network.peerWatches, network.peerProgress);
+        this.cluster = new ClusterView(context, agreement.lifecycle, network.peerWatches);
         this.nodeHealth = new NodeHealth(
                 context,
                 local,

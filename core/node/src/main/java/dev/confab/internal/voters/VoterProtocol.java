@@ -16,11 +16,9 @@ import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.raft.Ledger;
-import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.raft.VotersCodec;
-import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
@@ -63,14 +61,13 @@ public final class VoterProtocol implements Steppable {
     private static final int VOTERS_MIN = 3;
     private static final int VOTERS_MAX = 7;
 
+    private final NodeContext context;
     private final VoterLifecycle voterLifecycle;
     private final Gossip gossip;
     private final Transport transport;
     private final PeerProgress peerProgress;
     private final Executor loop;
-    private final Replica replica;
-    private final TimeoutScale scale;
-    private final boolean isReplaceable;
+    private final Function<MemberView, CompletableFuture<String>> askBackups;
     private final LongSupplier nanoTime;
     private final PeerAvailability peerAvailability;
     private final VoterReconciler voterReconciler;
@@ -92,14 +89,14 @@ public final class VoterProtocol implements Steppable {
             Supplier<Set<PeerId>> inRollouts,
             Function<MemberView, CompletableFuture<String>> askBackups,
             LongSupplier nanoTime) {
+        NodeOptions options = context.options();
+        this.context = context;
         this.voterLifecycle = voterLifecycle;
         this.gossip = context.gossip();
-        this.replica = context.replica();
         this.transport = context.transport();
         this.peerProgress = context.peerProgress();
         this.loop = context.threads().loop();
-        this.scale = context.options().timeoutScale();
-        this.isReplaceable = context.options().isReplaceable();
+        this.askBackups = askBackups;
         this.nanoTime = nanoTime;
         this.lastTidyNanos = nanoTime.getAsLong();
         this.peerAvailability = new PeerAvailability(
@@ -109,36 +106,32 @@ public final class VoterProtocol implements Steppable {
                 voterLifecycle::rules,
                 transport.voters().isSet() ? new ConnectedVoters(transport.connected(), this::askLoop) : null);
         Supplier<VoterPolicy> policy = () -> new VoterPolicy(
-                target(context.options(), context.directory()),
-                context.options().voterPatience(),
-                isReplaceable && voterLifecycle.rules() >= Rules.REPLACING_HOLDERS);
+                target(options, context.directory()),
+                options.voterPatience(),
+                options.isReplaceable() && voterLifecycle.rules() >= Rules.REPLACING_HOLDERS);
         VoterShortage shortage = new VoterShortage(id -> hasDirectory(id, SHORT));
         VoterSpread spread = new VoterSpread(
-                context.options().spreadsVoters(),
-                context.options().voterPatience(),
-                new DirectorySurvey(id -> hasDirectory(id, SHORT)));
+                options.spreadsVoters(), options.voterPatience(), new DirectorySurvey(id -> hasDirectory(id, SHORT)));
         voterLifecycle.reportShortage(() -> shortage.text().or(spread::problem));
 
         this.backupSurvey = new BackupSurvey(
-                Objects.toString(context.options().backups(), ""),
-                context.options().areBackupsOff(),
-                new BackupQuestions(askBackups));
-        this.closingReconciler = new ClosingReconciler(new Others(), loop, scale, nanoTime);
+                Objects.toString(options.backups(), ""), options.areBackupsOff(), new BackupQuestions());
+        this.closingReconciler = new ClosingReconciler(new Others(), loop, options.timeoutScale(), nanoTime);
         this.voterReconciler = new VoterReconciler(
                 voterLifecycle::self,
-                Location.of(context.options().nodeMetadata()),
+                Location.of(options.nodeMetadata()),
                 policy,
                 this::others,
                 inRollouts,
                 (id, voters) -> invite(id, voters, SHORT),
                 this::objectionToCertificate,
-                () -> PinnedVoters.Pins.of(replica.state()),
+                () -> PinnedVoters.Pins.of(context.replica().state()),
                 shortage,
                 spread,
                 backupSurvey,
                 closingReconciler,
                 loop,
-                scale);
+                options.timeoutScale());
         this.closing = new ClosingProtocol(context, voterLifecycle, voterReconciler, nanoTime);
         this.voterLookup = new VoterLookup(voterLifecycle::self, this::peers, this::askVoters, voterLifecycle, loop);
         transport.onStateChange(this::onConnection);
@@ -251,15 +244,16 @@ public final class VoterProtocol implements Steppable {
         }
     }
 
-    private CompletableFuture<byte[]> onLoop(Supplier<CompletableFuture<byte[]>> answer) {
-        return CompletableFuture.supplyAsync(answer, loop).thenCompose(Function.identity());
+    private CompletableFuture<byte[]> onLoop(Supplier<byte[]> answer) {
+        return CompletableFuture.supplyAsync(answer, loop);
     }
 
-    private CompletableFuture<byte[]> tellVoters(byte[] askersEpoch) {
+    private byte[] tellVoters(byte[] askersEpoch) {
         Ledger own = voterLifecycle.ledger();
-        return own == null || (askersEpoch.length > 0 && !Arrays.equals(askersEpoch, epochId()))
-                ? CompletableFuture.failedFuture(new IllegalStateException("this node is not in the group"))
-                : CompletableFuture.completedFuture(inThisEpoch(own.voters()));
+        if (own == null || (askersEpoch.length > 0 && !Arrays.equals(askersEpoch, epochId()))) {
+            throw new IllegalStateException("this node is not in the group");
+        }
+        return inThisEpoch(own.voters());
     }
 
     /** The deadline is long because a question that was given up still counts against the other side's open requests. */
@@ -273,7 +267,7 @@ public final class VoterProtocol implements Steppable {
 
     /** Tells apart automatic epochs of one counter, which began on two copies of the backups. Empty in other epochs. */
     private byte[] epochId() {
-        State state = replica.state();
+        State state = context.replica().state();
         return Continuations.isAutomatic(state)
                 ? WireWriter.create().writeLong(state.head().epoch().id()).toBytes()
                 : new byte[0];
@@ -332,22 +326,22 @@ public final class VoterProtocol implements Steppable {
                 .thenApply(answer -> answer.length > 0 && answer[0] == 1);
     }
 
-    private CompletableFuture<byte[]> invited(byte[] invitation, int epochIdBytes) {
+    private byte[] invited(byte[] invitation, int epochIdBytes) {
         WireReader reader = WireReader.of(invitation);
         if (!Arrays.equals(reader.readRaw(epochIdBytes), epochId())) {
-            return CompletableFuture.completedFuture("it has no state of their epoch".getBytes(StandardCharsets.UTF_8));
+            return "it has no state of their epoch".getBytes(StandardCharsets.UTF_8);
         }
         long epoch = reader.readVarLong();
         Voters voters = VotersCodec.decode(reader.readRaw(reader.remaining()));
         String objection = closing.isClosing()
                 ? ReleasedText.CLOSING.text()
                 : voterLifecycle.invite(epoch, voters).or(this::objectionToDisk).orElse("");
-        return CompletableFuture.completedFuture(objection.getBytes(StandardCharsets.UTF_8));
+        return objection.getBytes(StandardCharsets.UTF_8);
     }
 
     /** A member whose disk fails still answers. The leader must not count on it when it removes a closing voter. */
     private Optional<String> objectionToDisk() {
-        return isReplaceable ? voterLifecycle.diskFailure() : Optional.empty();
+        return context.options().isReplaceable() ? voterLifecycle.diskFailure() : Optional.empty();
     }
 
     CompletableFuture<Void> carryOut(Ledger own, VoterChangeRequest request) {
@@ -371,12 +365,6 @@ public final class VoterProtocol implements Steppable {
     }
 
     private final class BackupQuestions implements BackupSurvey.Nodes {
-
-        private final Function<MemberView, CompletableFuture<String>> askBackups;
-
-        BackupQuestions(Function<MemberView, CompletableFuture<String>> askBackups) {
-            this.askBackups = askBackups;
-        }
 
         /** A cluster without backups opens no connection for this. The command line's voter of a recovery stays out of it. */
         @Override
