@@ -32,23 +32,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes rollouts by what this node knows; asks nobody. Thread-safe. */
-public final class RolloutStatuses {
+public record RolloutStatuses(
+        Replica replica, ReadableState opened, Gossip gossip, CandidateTrials trials, OwnRollouts own) {
 
     private static final String NOT_HERE = "this node does not have it: ";
-
-    private final Replica replica;
-    private final ReadableState opened;
-    private final Gossip gossip;
-    private final CandidateTrials trials;
-    private final OwnRollouts own;
-
-    RolloutStatuses(Replica replica, ReadableState opened, Gossip gossip, CandidateTrials trials, OwnRollouts own) {
-        this.replica = replica;
-        this.opened = opened;
-        this.gossip = gossip;
-        this.trials = trials;
-        this.own = own;
-    }
 
     /** At most so many: the open ones, then the ended ones, each with the latest change first. */
     public List<RolloutStatus> latest(int max) {

@@ -13,13 +13,7 @@ import java.util.function.Supplier;
  * Through here pass the results of all calls that the application makes: inside, futures complete on threads of the node and only its own
  * steps may depend on them; outside, whatever the application makes depend on them runs on threads for callbacks. Thread-safe.
  */
-public final class ApplicationCalls {
-
-    private final NodeThreads threads;
-
-    public ApplicationCalls(NodeThreads threads) {
-        this.threads = threads;
-    }
+public record ApplicationCalls(NodeThreads threads) {
 
     /**
      * Makes a call.
