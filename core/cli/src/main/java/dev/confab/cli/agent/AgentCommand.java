@@ -5,6 +5,7 @@ import dev.confab.cli.ConnectionSettings;
 import dev.confab.cli.ExitCode;
 import dev.confab.cli.NotJoinedException;
 import dev.confab.cli.ProgramCommand;
+import dev.confab.cli.SettingFlags;
 import dev.confab.cli.node.NodeRunner;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.node.NodeAccess;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,51 +33,36 @@ import picocli.CommandLine.Parameters;
             "Whoever may write a file such as nginx.conf can run code as the user of the agent."
         })
 public final class AgentCommand extends ProgramCommand {
+    private static final String FILE = AgentSettings.FILES + ".";
+    private static final String UNSEAL = "unseal.prefix";
 
     @Parameters(arity = "0..1", paramLabel = "NAMESPACE", description = "It is read over its lower layers.")
     private @Nullable String namespace;
 
-    @Option(names = "--to", paramLabel = "FILE", description = "Gets all values, as .json, .yaml or .properties.")
-    private @Nullable String to;
-
-    @Option(names = "--key", paramLabel = "KEY", description = "Write only this key's text, as it is.")
-    private @Nullable String key;
-
-    @Option(names = "--resolve", description = "Resolve the placeholders in that text.")
-    private @Nullable Boolean resolve;
-
-    @Option(names = "--quote", description = "Write numbers and booleans as text.")
-    private @Nullable Boolean quote;
-
-    @Option(names = "--check", paramLabel = "COMMAND", description = "Must accept the new file, $CONFAB_FILE.")
-    private @Nullable String check;
-
-    @Option(names = "--reload", paramLabel = "COMMAND", description = "Runs after the file has changed.")
-    private @Nullable String reload;
-
-    @Option(names = "--command-timeout", paramLabel = "TIME", description = "Ends either command; 30s by default.")
-    private @Nullable String commandTimeout;
-
-    @Option(names = "--mode", paramLabel = "OCTAL", description = "Of a new file; 600 by default.")
-    private @Nullable String mode;
-
-    @Option(names = "--unseal", paramLabel = "PREFIX", description = "Decrypt that prefix with --key-file.")
-    private @Nullable String unseal;
-
-    @Option(names = "--expose-secrets", description = "Write sealed values even if all users can read the file.")
-    private @Nullable Boolean exposeSecrets;
+    @Mixin
+    private final SettingFlags file = new SettingFlags()
+            .text(FILE + "to", "FILE", "Gets all values, as .json, .yaml or .properties.")
+            .text(FILE + "key", "KEY", "Write only this key's text, as it is.")
+            .bool(FILE + "resolve", "Resolve the placeholders in that text.")
+            .bool(FILE + "quote", "Write numbers and booleans as text.")
+            .text(FILE + "check", "COMMAND", "Must accept the new file, $CONFAB_FILE.")
+            .text(FILE + "reload", "COMMAND", "Runs after the file has changed.")
+            .text(FILE + "command-timeout", "TIME", "Ends either command; 30s by default.")
+            .text(FILE + "mode", "OCTAL", "Of a new file; 600 by default.")
+            .add(
+                    UNSEAL,
+                    OptionSpec.builder("--unseal").type(String.class).paramLabel("PREFIX"),
+                    "Decrypt that prefix with --key-file.")
+            .bool(FILE + "expose-secrets", "Write sealed values even if all users can read the file.");
 
     @Option(names = "--once", description = "Write the files and exit; takes no part in rollouts.")
     private boolean isOnce;
 
-    @Option(names = "--node", paramLabel = "NAME", description = "Its name; by default made of file and host.")
-    private @Nullable String node;
-
-    @Option(names = "--data-directory", paramLabel = "DIRECTORY", description = "For a start without the cluster.")
-    private @Nullable String dataDirectory;
-
-    @Option(names = "--status-page", paramLabel = "HOST:PORT", description = "Serve the status page and the probes.")
-    private @Nullable String statusPage;
+    @Mixin
+    private final SettingFlags node = new SettingFlags()
+            .text("node", "NAME", "Its name; by default made of file and host.")
+            .text("data-directory", "DIRECTORY", "For a start without the cluster.")
+            .text("status-page", "HOST:PORT", "Serve the status page and the probes.");
 
     @Option(names = "--label", paramLabel = "NAME=VALUE", description = "Such as zone=eu-1a; may be repeated.")
     private Map<String, String> labels = new LinkedHashMap<>();
@@ -84,7 +72,7 @@ public final class AgentCommand extends ProgramCommand {
         return NodeRunner.untilSignal(isOnce ? ExitCode.REFUSED : ExitCode.DONE, () -> {
             AgentSettings settings = new AgentSettings(settingsWithFlags(), labels, isOnce);
             settings.ignored().forEach(name -> program().warn("confab agent does not use " + name));
-            if (unseal == null && !program().keyFiles().keys().isEmpty()) {
+            if (!file.said().containsKey(UNSEAL) && !program().keyFiles().keys().isEmpty()) {
                 program().warn("an agent uses --key-file only with --unseal PREFIX");
             }
             try (Confab confab = (Confab) NodeAccess.CONFAB.get().startForBeans(settings.options());
@@ -101,30 +89,14 @@ public final class AgentCommand extends ProgramCommand {
     }
 
     private ConnectionSettings settingsWithFlags() {
-        String file = AgentSettings.FILES + ".";
-        List<String> keyFiles = unseal == null
-                ? List.of()
-                : program().keyFiles().keys().keySet().stream()
+        List<String> keyFiles = file.said().containsKey(UNSEAL)
+                ? program().keyFiles().keys().keySet().stream()
                         .map(String::valueOf)
-                        .toList();
-        return program()
-                .settings()
-                .with(Json.object()
-                        .with("namespace", namespace)
-                        .with(file + "to", to)
-                        .with(file + "key", key)
-                        .with(file + "resolve", resolve)
-                        .with(file + "quote", quote)
-                        .with(file + "check", check)
-                        .with(file + "reload", reload)
-                        .with(file + "command-timeout", commandTimeout)
-                        .with(file + "mode", mode)
-                        .with(file + "expose-secrets", exposeSecrets)
-                        .with("unseal.prefix", unseal)
-                        .with("unseal.keys", keyFiles.isEmpty() ? null : String.join(",", keyFiles))
-                        .with("node", node)
-                        .with("data-directory", dataDirectory)
-                        .with("status-page", statusPage));
+                        .toList()
+                : List.of();
+        Map<String, Object> rest = Json.object(
+                "namespace", namespace, "unseal.keys", keyFiles.isEmpty() ? null : String.join(",", keyFiles));
+        return program().settings().with(file.said()).with(node.said()).with(rest);
     }
 
     /** Without {@code --once}, waits for the cluster indefinitely and logs why. */

@@ -2,6 +2,7 @@ package dev.confab.cli.node;
 
 import dev.confab.cli.ConnectionSettings;
 import dev.confab.cli.DurationConverter;
+import dev.confab.cli.SettingFlags;
 import dev.confab.internal.json.RecordShape;
 import dev.confab.internal.options.OptionSource;
 import dev.confab.internal.options.OptionTable;
@@ -101,9 +102,7 @@ public final class CommandOptions implements OptionSource {
 
     @Override
     public String spelling(String name) {
-        return settings.findSaid(name).isPresent()
-                ? "--" + name.replace("agent.files.", "").replace('.', '-')
-                : OptionTable.PREFIX + name;
+        return settings.findSaid(name).isPresent() ? SettingFlags.nameOf(name) : OptionTable.PREFIX + name;
     }
 
     /** A file that cannot be read has its own exit code. */

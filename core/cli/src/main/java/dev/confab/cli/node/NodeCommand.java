@@ -6,14 +6,17 @@ import dev.confab.cli.ConnectionSettings;
 import dev.confab.cli.ExitCode;
 import dev.confab.cli.ProgramCommand;
 import dev.confab.cli.Report;
+import dev.confab.cli.SettingFlags;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.options.ApiProperties;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -33,38 +36,16 @@ public final class NodeCommand extends ProgramCommand {
     private static final String CONSOLE = "127.0.0.1:7602";
     private static final String API = ApiProperties.PREFIX;
 
-    @Option(names = "--node", paramLabel = "NAME", description = "Its name; with --founders the host name by default.")
-    private @Nullable String node;
-
-    @Option(names = "--data-directory", paramLabel = "DIRECTORY", description = "Its own directory; needed to vote.")
-    private @Nullable String dataDirectory;
-
-    @Option(
-            names = "--founders",
-            paramLabel = "COUNT",
-            description = "How many of the nodes that --discovery finds found the cluster.")
-    private @Nullable String founders;
-
-    @Option(names = "--voters", paramLabel = "COUNT", description = "How many voters there should be: 3, 5 or 7.")
-    private @Nullable String voters;
-
-    @Option(names = "--single", description = "Be a cluster of one, also beyond loopback.")
-    private boolean isSingle;
-
-    @Option(
-            names = "--backups",
-            paramLabel = "LOCATION",
-            description = "A directory that all voters share, or s3://BUCKET/PREFIX.")
-    private @Nullable String backups;
-
-    @Option(
-            names = "--close-within",
-            paramLabel = "TIME",
-            description = "How long it may hand over; 5s, or 20s with --founders.")
-    private @Nullable String closeWithin;
-
-    @Option(names = "--status-page", paramLabel = "HOST:PORT", description = "Serve the status page and the probes.")
-    private @Nullable String statusPage;
+    @Mixin
+    private final SettingFlags own = new SettingFlags()
+            .text("node", "NAME", "Its name; with --founders the host name by default.")
+            .text("data-directory", "DIRECTORY", "Its own directory; needed to vote.")
+            .text("founders", "COUNT", "How many of the nodes that --discovery finds found the cluster.")
+            .text("voters", "COUNT", "How many voters there should be: 3, 5 or 7.")
+            .toggle("single", "Be a cluster of one, also beyond loopback.")
+            .text("backups", "LOCATION", "A directory that all voters share, or s3://BUCKET/PREFIX.")
+            .text("close-within", "TIME", "How long it may hand over; 5s, or 20s with --founders.")
+            .text("status-page", "HOST:PORT", "Serve the status page and the probes.");
 
     @Option(
             names = "--console",
@@ -72,20 +53,29 @@ public final class NodeCommand extends ProgramCommand {
                     + ". On loopback without tokens, print a link that logs in.")
     private boolean hasConsole;
 
+    /** The options for the HTTP API; {@link ApiProperties} reads them. */
     @Mixin
-    private HttpApiSettings httpApi = new HttpApiSettings();
+    private final SettingFlags httpApi = new SettingFlags()
+            .add(
+                    API + "listen",
+                    OptionSpec.builder("--http-api").type(String.class).paramLabel("HOST:PORT"),
+                    "Serve the HTTP API.")
+            .add(
+                    API + "tokens",
+                    OptionSpec.builder("--http-api-token").type(List.class).paramLabel("NAME=FILE,RIGHT,PREFIX"),
+                    "Accept the tokens of that file, such as ci=ci.token,WRITE,prod,staging; may be repeated.")
+            .text(API + "certificate", "PEM", "The API's own certificate.")
+            .text(API + "key", "PEM", "Its private key.")
+            .toggle(API + "insecure", "Serve it beyond loopback without TLS, as behind a proxy.");
 
     @Option(names = "--label", paramLabel = "NAME=VALUE", description = "Such as zone=eu-1a; may be repeated.")
     private Map<String, String> labels = new LinkedHashMap<>();
 
-    @Option(names = "--tokens-issuer", paramLabel = "ISS", description = "Accept the tokens of this issuer.")
-    private @Nullable String tokensIssuer;
-
-    @Option(names = "--tokens-audience", paramLabel = "AUD", description = "The audience that they must have.")
-    private @Nullable String tokensAudience;
-
-    @Option(names = "--tokens-keys", paramLabel = "URL|FILE", description = "The issuer's public keys.")
-    private @Nullable String tokensKeys;
+    @Mixin
+    private final SettingFlags tokens = new SettingFlags()
+            .text("tokens.issuer", "ISS", "Accept the tokens of this issuer.")
+            .text("tokens.audience", "AUD", "The audience that they must have.")
+            .text("tokens.keys", "URL|FILE", "The issuer's public keys.");
 
     @Override
     public Integer call() {
@@ -108,7 +98,8 @@ public final class NodeCommand extends ProgramCommand {
     }
 
     private ConnectionSettings given() {
-        ConnectionSettings given = program().settings().with(said()).with(httpApi.said());
+        ConnectionSettings given =
+                program().settings().with(own.said()).with(httpApi.said()).with(tokens.said());
         return hasConsole
                 ? given.with(Map.of(
                         API + "console",
@@ -123,21 +114,6 @@ public final class NodeCommand extends ProgramCommand {
         return given.find(API + "listen")
                 .filter(any -> hasConsole)
                 .map(address -> scheme + address + "/console/" + (token == null ? "" : token.fragment()));
-    }
-
-    private Map<String, Object> said() {
-        return Json.object()
-                .with("node", node)
-                .with("data-directory", dataDirectory)
-                .with("founders", founders)
-                .with("voters", voters)
-                .with("single", isSingle ? true : null)
-                .with("backups", backups)
-                .with("close-within", closeWithin)
-                .with("status-page", statusPage)
-                .with("tokens.issuer", tokensIssuer)
-                .with("tokens.audience", tokensAudience)
-                .with("tokens.keys", tokensKeys);
     }
 
     private static Report ready(Status status, NodeSettings settings, Optional<String> console) {
