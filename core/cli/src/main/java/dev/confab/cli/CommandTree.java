@@ -32,6 +32,7 @@ import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -125,6 +126,7 @@ final class CommandTree {
                 .setErr(writer(console.err()))
                 .setAllowSubcommandsAsOptionParameters(true) // a cluster or a file may be named help
                 .setCaseInsensitiveEnumValuesAllowed(true)
+                .registerConverter(Duration.class, new DurationConverter())
                 .setParameterExceptionHandler((failure, line) -> complain(console, failure))
                 .setExecutionExceptionHandler((failure, command, parsed) -> {
                     console.err().print(Failure.masked(Failure.text(failure)) + "\n");

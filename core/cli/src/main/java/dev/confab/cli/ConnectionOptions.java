@@ -66,7 +66,6 @@ final class ConnectionOptions {
             names = "--timeout",
             paramLabel = "TIME",
             scope = ScopeType.INHERIT,
-            converter = DurationConverter.class,
             description = "How long to wait for the cluster: 500ms, 30s, 2m; 10s by default.")
     private Duration timeout = Duration.ofSeconds(10);
 

@@ -53,14 +53,12 @@ final class RecoverCommand extends ProgramCommand {
     @Option(
             names = "--survey",
             paramLabel = "TIME",
-            converter = DurationConverter.class,
             description = "How long to wait for other nodes, longer than a restart takes; 10s by default.")
     private Duration survey = Recovery.look().survey();
 
     @Option(
             names = "--hand-over-within",
             paramLabel = "TIME",
-            converter = DurationConverter.class,
             description = "How long to lead while no running node can vote; 2m by default.")
     private Duration handOverWithin = Duration.ofMinutes(2);
 

@@ -1,6 +1,5 @@
 package dev.confab.cli.list;
 
-import dev.confab.cli.DurationConverter;
 import dev.confab.cli.PastMoment;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
@@ -68,11 +67,7 @@ final class ListPutCommand extends NamespaceWriteCommand {
     @Option(names = "--escape", description = "As for put: readers take each $${name} for text.")
     private boolean isEscaping;
 
-    @Option(
-            names = "--for",
-            paramLabel = "TIME",
-            converter = DurationConverter.class,
-            description = "Restore the previous list after that time.")
+    @Option(names = "--for", paramLabel = "TIME", description = "Restore the previous list after that time.")
     private @Nullable Duration expiresAfter;
 
     @Option(names = "--at", paramLabel = "TIME", description = "Let it take effect at that time.")

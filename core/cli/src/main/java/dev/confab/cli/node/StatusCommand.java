@@ -1,7 +1,6 @@
 package dev.confab.cli.node;
 
 import dev.confab.cli.ClusterCommand;
-import dev.confab.cli.DurationConverter;
 import dev.confab.cli.ExitCode;
 import dev.confab.cli.Report;
 import dev.confab.cli.client.ApiRequest;
@@ -21,7 +20,6 @@ public final class StatusCommand extends ClusterCommand {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            converter = DurationConverter.class,
             description = "How long to wait for word from all nodes; 1s by default, hundreds of them take longer.")
     private Duration wait = Duration.ofSeconds(1);
 

@@ -1,6 +1,5 @@
 package dev.confab.cli.rollout;
 
-import dev.confab.cli.DurationConverter;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
 import dev.confab.internal.api.message.RolloutMessages.RolloutBody;
@@ -18,7 +17,6 @@ public final class RolloutOptions {
     @Option(
             names = "--observe",
             paramLabel = "TIME",
-            converter = DurationConverter.class,
             description = "How long the nodes must stay healthy at each step; 5m by default.")
     private @Nullable Duration observation;
 

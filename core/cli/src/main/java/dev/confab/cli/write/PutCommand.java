@@ -1,6 +1,5 @@
 package dev.confab.cli.write;
 
-import dev.confab.cli.DurationConverter;
 import dev.confab.cli.ExitCode;
 import dev.confab.cli.PastMoment;
 import dev.confab.cli.RefusedException;
@@ -58,11 +57,7 @@ public final class PutCommand extends NamespaceWriteCommand {
             description = "Read the value from a UTF-8 file, - for standard input; a line break at its end is dropped.")
     private @Nullable Path file;
 
-    @Option(
-            names = "--for",
-            paramLabel = "TIME",
-            converter = DurationConverter.class,
-            description = "Restore the previous value after that time: 30m, 8h.")
+    @Option(names = "--for", paramLabel = "TIME", description = "Restore the previous value after that time: 30m, 8h.")
     private @Nullable Duration expiresAfter;
 
     @Option(names = "--at", paramLabel = "TIME", description = "Let it take effect at that time: 2026-12-24T18:00:00Z.")
