@@ -96,9 +96,9 @@ final class CommandTree {
         commands.put("agent", AgentCommand::new);
         commands.put("status", StatusCommand::new);
         commands.put("limits", LimitsCommand::new);
-        commands.put("promote", PromoteCommand::new);
-        commands.put("demote", DemoteCommand::new);
-        commands.put("transfer-leadership", TransferLeadershipCommand::new);
+        commands.put("promote", VoterCommand.Promote::new);
+        commands.put("demote", VoterCommand.Demote::new);
+        commands.put("transfer-leadership", VoterCommand.TransferLeadership::new);
         commands.put("upgrade-rules", UpgradeRulesCommand::new);
         commands.put("backup", BackupCommand::new);
         commands.put("backups", BackupsCommand::new);

@@ -4,6 +4,7 @@ import dev.confab.Author;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.Members;
 import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** A command that concerns the vote of one node. */
@@ -18,5 +19,38 @@ abstract class VoterCommand extends AdminCommand {
     final Members change(Author author) {
         await(begin(author, node));
         return Json.object("node", node);
+    }
+
+    @Command(
+            description = "Makes a node a voter. It needs a data directory.",
+            footer = {"", "Example:", "  confab promote orders-2"})
+    static final class Promote extends VoterCommand {
+
+        @Override
+        CompletableFuture<Void> begin(Author author, String name) {
+            return author.promote(name);
+        }
+    }
+
+    @Command(
+            description = "Makes a voter a follower. Another node replaces it if possible.",
+            footer = {"", "Example:", "  confab demote orders-2"})
+    static final class Demote extends VoterCommand {
+
+        @Override
+        CompletableFuture<Void> begin(Author author, String name) {
+            return author.demote(name);
+        }
+    }
+
+    @Command(
+            description = "Makes another voter the leader.",
+            footer = {"", "Example:", "  confab transfer-leadership orders-2"})
+    static final class TransferLeadership extends VoterCommand {
+
+        @Override
+        CompletableFuture<Void> begin(Author author, String name) {
+            return author.transferLeadership(name);
+        }
     }
 }
