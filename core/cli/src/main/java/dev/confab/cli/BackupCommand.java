@@ -37,8 +37,7 @@ final class BackupCommand extends MemberCommand {
                 }
             }
         }
-        program().print(writeNewestCopy());
-        return ExitCode.DONE;
+        return finish(writeNewestCopy());
     }
 
     @Override

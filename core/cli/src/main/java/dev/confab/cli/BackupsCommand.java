@@ -54,13 +54,11 @@ final class BackupsCommand extends ProgramCommand {
         public Integer call() {
             try (BackupDirectory place = open(location, program())) {
                 BackupMove.initialize(context(place));
-                program()
-                        .print(Report.done(place + " is ready for backups\n", Json.object("location", place.toString()))
-                                .with(
-                                        "a cluster that finds no backup there begins empty; if it has backups elsewhere, run confab backups move now\n",
-                                        Json.object()));
+                return finish(Report.done(place + " is ready for backups\n", Json.object("location", place.toString()))
+                        .with(
+                                "a cluster that finds no backup there begins empty; if it has backups elsewhere, run confab backups move now\n",
+                                Json.object()));
             }
-            return ExitCode.DONE;
         }
     }
 
@@ -86,13 +84,10 @@ final class BackupsCommand extends ProgramCommand {
             try (BackupDirectory source = open(from, program());
                     BackupDirectory target = open(to, program())) {
                 String text = run(new BackupMove(context(source), context(target)));
-                program()
-                        .print(Report.done(
-                                text + "\n",
-                                Json.object(
-                                        "from", source.toString(), "to", target.toString(), "finished", isFinishing)));
+                return finish(Report.done(
+                        text + "\n",
+                        Json.object("from", source.toString(), "to", target.toString(), "finished", isFinishing)));
             }
-            return ExitCode.DONE;
         }
 
         private String run(BackupMove move) {

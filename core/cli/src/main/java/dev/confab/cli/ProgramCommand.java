@@ -15,6 +15,12 @@ public abstract class ProgramCommand implements Callable<Integer> {
         return (ConfabCommand) spec().root().userObject();
     }
 
+    /** Prints the report and returns its exit code. */
+    protected final int finish(Report report) {
+        program().print(report);
+        return report.exitCode();
+    }
+
     protected final CommandSpec spec() {
         if (spec == null) {
             throw new IllegalStateException("a command must be part of the program");

@@ -73,9 +73,7 @@ final class RecoverCommand extends ProgramCommand {
 
     @Override
     public Integer call() {
-        Report report = node == null ? recoverRunning() : recoverStopped(node);
-        program().print(report);
-        return report.exitCode();
+        return finish(node == null ? recoverRunning() : recoverStopped(node));
     }
 
     private Report recoverRunning() {

@@ -57,26 +57,24 @@ final class RestoreCommand extends ProgramCommand {
                     + "; mount it, or leave it out if the backups are lost");
         }
         Restored restored = Confab.restore(node.options(CopyOptions.addBackups(options, settings, backups)), file);
-        program()
-                .print(Report.done(
-                                "restored: " + restored.describe() + "\n",
-                                Json.object(
-                                        "epoch",
-                                        restored.epoch(),
-                                        "revision",
-                                        restored.head().revision(),
-                                        "oldestRevision",
-                                        restored.oldest(),
-                                        "rollouts",
-                                        restored.rollouts(),
-                                        "accessMode",
-                                        GrantTexts.name(restored.accessMode()),
-                                        "asOf",
-                                        restored.asOf().toString()))
-                        .with(
-                                "next: " + node.nextStep() + ". Give it the cluster name " + cluster
-                                        + ", and start the others with empty directories\n",
-                                Json.object()));
-        return ExitCode.DONE;
+        return finish(Report.done(
+                        "restored: " + restored.describe() + "\n",
+                        Json.object(
+                                "epoch",
+                                restored.epoch(),
+                                "revision",
+                                restored.head().revision(),
+                                "oldestRevision",
+                                restored.oldest(),
+                                "rollouts",
+                                restored.rollouts(),
+                                "accessMode",
+                                GrantTexts.name(restored.accessMode()),
+                                "asOf",
+                                restored.asOf().toString()))
+                .with(
+                        "next: " + node.nextStep() + ". Give it the cluster name " + cluster
+                                + ", and start the others with empty directories\n",
+                        Json.object()));
     }
 }

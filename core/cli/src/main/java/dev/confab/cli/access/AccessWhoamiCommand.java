@@ -3,7 +3,6 @@ package dev.confab.cli.access;
 import dev.confab.Access;
 import dev.confab.access.Grant;
 import dev.confab.cli.ClusterCommand;
-import dev.confab.cli.ExitCode;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.cli.client.ApiRequest;
@@ -34,11 +33,7 @@ final class AccessWhoamiCommand extends ClusterCommand {
     /** Through a URL it asks nothing else, since the user may have no right yet. */
     @Override
     public Integer call() {
-        if (url().isEmpty()) {
-            return super.call();
-        }
-        program().print(run(program().client(url().get())));
-        return ExitCode.DONE;
+        return url().map(url -> finish(run(program().client(url)))).orElseGet(super::call);
     }
 
     @Override

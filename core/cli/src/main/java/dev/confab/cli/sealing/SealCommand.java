@@ -84,8 +84,7 @@ public final class SealCommand extends ProgramCommand {
                 : program().use(program().settings().url(), false, false, this::presentKey);
         Sealer sealer = new Sealer(namespace, sealTo, program().keyFiles(), program()::warn);
         Report report = values != null ? sealFile(sealer, values) : sealValue(sealer, String.valueOf(key));
-        program().print(report.with("", Json.object("namespace", namespace, "keyId", sealTo.id())));
-        return report.exitCode();
+        return finish(report.with("", Json.object("namespace", namespace, "keyId", sealTo.id())));
     }
 
     private PublicSealKey presentKey(ClusterClient cluster) {

@@ -1,6 +1,5 @@
 package dev.confab.cli.sealing;
 
-import dev.confab.cli.ExitCode;
 import dev.confab.cli.ProgramCommand;
 import dev.confab.cli.Report;
 import dev.confab.cli.TextInput;
@@ -23,8 +22,7 @@ final class SealingIdCommand extends ProgramCommand {
     @Override
     public Integer call() {
         String id = id(TextInput.bytes(file, program().console().in()));
-        program().print(Report.done(id + "\n", Json.object("keyId", id)));
-        return ExitCode.DONE;
+        return finish(Report.done(id + "\n", Json.object("keyId", id)));
     }
 
     private String id(byte[] pem) {
