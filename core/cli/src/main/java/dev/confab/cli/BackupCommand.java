@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description = "Saves all namespaces and their history to a file. Unsealed secrets are in the clear.",
-        footer = {"", "Example:", "  confab backup shop.backup"})
+        footer = "  confab backup shop.backup")
 final class BackupCommand extends MemberCommand {
 
     @Parameters(paramLabel = "FILE", description = "The file to write.")

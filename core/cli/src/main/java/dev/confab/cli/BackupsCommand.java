@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Prepares or moves the location of the automatic backups. It contacts no node.",
         subcommands = {BackupsCommand.Init.class, BackupsCommand.Move.class},
-        footer = {"", "Example:", "  confab backups init s3://acme/confab --cluster shop"})
+        footer = "  confab backups init s3://acme/confab --cluster shop")
 final class BackupsCommand extends ProgramCommand {
 
     @Override
@@ -44,7 +44,7 @@ final class BackupsCommand extends ProgramCommand {
     @Command(
             name = "init",
             description = "Checks a bucket, and marks a prefix for a cluster that has no backups yet.",
-            footer = {"", "Example:", "  confab backups init s3://acme/confab --cluster shop"})
+            footer = "  confab backups init s3://acme/confab --cluster shop")
     static final class Init extends ProgramCommand {
 
         @Parameters(paramLabel = "LOCATION", description = "s3://BUCKET/PREFIX; a directory is only checked.")
@@ -65,7 +65,7 @@ final class BackupsCommand extends ProgramCommand {
     @Command(
             name = "move",
             description = "Starts moving the backups. Repeat it with --finish once all nodes use TO.",
-            footer = {"", "Example:", "  confab backups move /mnt/shared/confab s3://acme/confab --cluster shop"})
+            footer = "  confab backups move /mnt/shared/confab s3://acme/confab --cluster shop")
     static final class Move extends ProgramCommand {
 
         @Parameters(index = "0", paramLabel = "FROM", description = "A directory or s3://BUCKET/PREFIX.")

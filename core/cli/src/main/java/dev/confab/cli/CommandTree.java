@@ -40,6 +40,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
@@ -178,11 +179,14 @@ final class CommandTree {
     }
 
     private static void arrangeHelp(CommandLine command) {
-        command.getCommandSpec()
-                .usageMessage()
-                .width(HELP_WIDTH)
-                .abbreviateSynopsis(true)
-                .sortOptions(false);
+        UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+        usage.width(HELP_WIDTH).abbreviateSynopsis(true).sortOptions(false);
+        long examples = Stream.of(usage.footer())
+                .filter(line -> line.startsWith("  confab "))
+                .count();
+        if (examples > 0 && usage.footerHeading().isEmpty()) { // a footer begins with its examples
+            usage.footerHeading(examples == 1 ? "%nExample:%n" : "%nExamples:%n");
+        }
         command.getSubcommands().values().forEach(subcommand -> {
             arrangeHelp(subcommand);
             subcommand.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, CommandTree::ownOptions);

@@ -30,8 +30,6 @@ import picocli.CommandLine.ScopeType;
                 "Reads and changes the configuration of a Confab cluster, through a URL or by joining it briefly.",
         optionListHeading = "%nOptions, before or after the command:%n",
         footer = {
-            "",
-            "Examples:",
             "  confab --url https://confab.example:7602 --token-file ~/.confab-token get prod/acme/orders",
             "  confab --cluster shop --seeds 10.0.0.5:7600,10.0.0.6:7600 get prod/acme/orders checkout.timeout",
             "",

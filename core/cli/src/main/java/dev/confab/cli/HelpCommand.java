@@ -7,9 +7,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Prints the help of a command. Unlike picocli's help command, it also finds subcommands. */
-@Command(
-        description = "Shows the options and examples of a command.",
-        footer = {"", "Example:", "  confab help rollout start"})
+@Command(description = "Shows the options and examples of a command.", footer = "  confab help rollout start")
 final class HelpCommand extends ProgramCommand {
 
     @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "Leave it out to list all commands.")

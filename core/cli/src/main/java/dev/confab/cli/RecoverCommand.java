@@ -26,8 +26,6 @@ import picocli.CommandLine.Option;
 @Command(
         description = "Lets the cluster write again after a majority of the voters was lost for good.",
         footer = {
-            "",
-            "Examples:",
             "  confab recover --cluster shop --discovery shop-confab:7600",
             "  confab recover --node orders-1 --data-directory /var/lib/orders --survey 30s",
             "",

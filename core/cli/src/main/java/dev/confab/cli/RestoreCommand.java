@@ -16,8 +16,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Puts a backup into the empty data directory of one node, to restart the cluster from it.",
         footer = {
-            "",
-            "Example:",
             "  confab restore shop.backup --cluster shop --node orders-1 --data-directory /var/lib/orders",
             "",
             "It contacts no node. Stop what is left of the old cluster first, and restore on one node only."

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
             "Raises the cluster's protocol version. This cannot be undone.",
             "Older releases can then no longer vote: run it once every node has the new release and none will go back."
         },
-        footer = {"", "Example:", "  confab upgrade-rules"})
+        footer = "  confab upgrade-rules")
 final class UpgradeRulesCommand extends AdminCommand {
 
     @Override

@@ -21,9 +21,7 @@ abstract class VoterCommand extends AdminCommand {
         return Json.object("node", node);
     }
 
-    @Command(
-            description = "Makes a node a voter. It needs a data directory.",
-            footer = {"", "Example:", "  confab promote orders-2"})
+    @Command(description = "Makes a node a voter. It needs a data directory.", footer = "  confab promote orders-2")
     static final class Promote extends VoterCommand {
 
         @Override
@@ -34,7 +32,7 @@ abstract class VoterCommand extends AdminCommand {
 
     @Command(
             description = "Makes a voter a follower. Another node replaces it if possible.",
-            footer = {"", "Example:", "  confab demote orders-2"})
+            footer = "  confab demote orders-2")
     static final class Demote extends VoterCommand {
 
         @Override
@@ -43,9 +41,7 @@ abstract class VoterCommand extends AdminCommand {
         }
     }
 
-    @Command(
-            description = "Makes another voter the leader.",
-            footer = {"", "Example:", "  confab transfer-leadership orders-2"})
+    @Command(description = "Makes another voter the leader.", footer = "  confab transfer-leadership orders-2")
     static final class TransferLeadership extends VoterCommand {
 
         @Override

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
             AccessModeCommand.Enforce.class,
             AccessModeCommand.Off.class
         },
-        footer = {"", "Example:", "  confab access --in prod/acme"})
+        footer = "  confab access --in prod/acme")
 public final class AccessCommand extends PermissionCommand {
 
     /** An option, not an argument, so that a mistyped subcommand fails. */

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "denials",
         description = "Lists what the leader has denied, or would have, and the grants that would allow it.",
-        footer = {"", "Example:", "  confab access denials"})
+        footer = "  confab access denials")
 final class AccessDenialsCommand extends PermissionCommand {
 
     @Override

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         name = "explain",
         customSynopsis = "confab access explain [OPTIONS] PRINCIPAL (NAMESPACE | --everything)",
         description = "Shows what a principal may do in a namespace, and by which grants.",
-        footer = {"", "Example:", "  confab access explain user:bob prod/acme/orders"})
+        footer = "  confab access explain user:bob prod/acme/orders")
 final class AccessExplainCommand extends PermissionCommand {
 
     @Parameters(index = "0", paramLabel = "PRINCIPAL", description = AccessGrantCommand.PRINCIPAL)

@@ -24,8 +24,6 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "confab access grant [OPTIONS] PRINCIPAL (NAMESPACE | --everything) RIGHT",
         description = "Gives a right in a namespace and all below it, in place of the principal's grant there.",
         footer = {
-            "",
-            "Examples:",
             "  confab access grant cert:orders.acme.example prod/acme/orders WRITE",
             "  confab access grant group:platform --everything ADMIN"
         })

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "confab access revoke [OPTIONS] PRINCIPAL (NAMESPACE | --everything)",
         description =
                 "Removes the grant and the exact read for that very namespace, and says what remains and what goes on.",
-        footer = {"", "Example:", "  confab access revoke user:bob prod/acme"})
+        footer = "  confab access revoke user:bob prod/acme")
 final class AccessRevokeCommand extends PermissionCommand {
 
     @Parameters(index = "0", paramLabel = "PRINCIPAL", description = AccessGrantCommand.PRINCIPAL)

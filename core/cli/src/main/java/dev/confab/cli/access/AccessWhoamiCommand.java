@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "whoami",
         description = "Asks the leader who you are, by your token or else your certificate, and lists your grants.",
-        footer = {"", "Example:", "  confab access whoami --token-file ~/.confab-token"})
+        footer = "  confab access whoami --token-file ~/.confab-token")
 final class AccessWhoamiCommand extends ClusterCommand {
 
     @Override

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Lists the limits of the cluster and their use. Changes one.",
         subcommands = LimitsCommand.SetLimit.class,
-        footer = {"", "Example:", "  confab limits"})
+        footer = "  confab limits")
 public final class LimitsCommand extends PermissionCommand {
 
     @Override
@@ -38,7 +38,7 @@ public final class LimitsCommand extends PermissionCommand {
     @Command(
             name = "set",
             description = "Changes a limit for all nodes.",
-            footer = {"", "Example:", "  confab limits set namespaces 20000"})
+            footer = "  confab limits set namespaces 20000")
     static final class SetLimit extends PermissionCommand {
 
         @Parameters(index = "0", paramLabel = "LIMIT", description = "As confab limits lists it.")

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Lists the quotas and their use. Sets and removes them.",
         subcommands = {QuotaCommand.SetQuota.class, QuotaCommand.RemoveQuota.class},
-        footer = {"", "Example:", "  confab quota"})
+        footer = "  confab quota")
 public final class QuotaCommand extends PermissionCommand {
 
     @Override
@@ -65,7 +65,7 @@ public final class QuotaCommand extends PermissionCommand {
     @Command(
             name = "set",
             description = "Changes a prefix's quota; a new one starts from the defaults.",
-            footer = {"", "Example:", "  confab quota set prod/acme namespaces=1000 daily-bytes=8MiB"})
+            footer = "  confab quota set prod/acme namespaces=1000 daily-bytes=8MiB")
     static final class SetQuota extends PermissionCommand {
 
         @Parameters(index = "0", paramLabel = "PREFIX", description = "A namespace, and all below it.")

@@ -39,11 +39,7 @@ import picocli.CommandLine.Parameters;
         name = "add",
         description =
                 "Shows and then makes a tenant's quota, seal and grants. It lowers nothing, and is safe to repeat.",
-        footer = {
-            "",
-            "Example:",
-            "  confab tenant add prod/acme --admin group:acme-ops --reader cert:orders --public-key acme.pub"
-        })
+        footer = "  confab tenant add prod/acme --admin group:acme-ops --reader cert:orders --public-key acme.pub")
 final class TenantAddCommand extends PermissionCommand {
 
     @Parameters(paramLabel = "PREFIX", description = "A namespace, and all below it.")

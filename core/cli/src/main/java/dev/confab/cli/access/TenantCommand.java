@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
         description = "Sets up a tenant: a prefix with grants and a quota.",
         subcommands = TenantAddCommand.class,
-        footer = {"", "Example:", "  confab tenant add prod/acme --admin group:acme-ops"})
+        footer = "  confab tenant add prod/acme --admin group:acme-ops")
 public final class TenantCommand extends ProgramCommand {
 
     @Override

@@ -23,8 +23,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Keeps files up to date for programs that are not Java, until SIGTERM or Ctrl-C.",
         footer = {
-            "",
-            "Examples:",
             "  confab agent prod/acme/mailer --to /config/app.yaml",
             "  confab agent prod/acme/edge --key nginx.conf --to /etc/nginx/nginx.conf \\",
             "    --check 'nginx -t -c \"$CONFAB_FILE\"' --reload 'test ! -s /run/nginx.pid || nginx -s reload'",

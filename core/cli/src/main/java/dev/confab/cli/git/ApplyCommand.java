@@ -37,8 +37,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Writes a saved plan as one change, unless one of its namespaces has changed since.",
         footer = {
-            "",
-            "Examples:",
             "  confab apply plan.json --because \"$GIT_COMMIT\" --wait",
             "  confab apply plan.json --steps 1,10%%,50%% --observe 5m"
         })

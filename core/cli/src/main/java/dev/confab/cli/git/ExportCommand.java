@@ -25,12 +25,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description = "Exports one namespace or all to files. Secrets are in the clear unless they are sealed.",
-        footer = {
-            "",
-            "Examples:",
-            "  confab export prod/acme/orders orders.yml",
-            "  confab export --all config/ --in prod"
-        })
+        footer = {"  confab export prod/acme/orders orders.yml", "  confab export --all config/ --in prod"})
 public final class ExportCommand extends ClusterCommand {
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")

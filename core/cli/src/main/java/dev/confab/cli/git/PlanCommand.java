@@ -40,8 +40,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Compares a directory of files with the cluster, and saves the changes for apply.",
         footer = {
-            "",
-            "Examples:",
             "  confab plan config/ --out plan.json",
             "  confab plan config/ --check",
             "",

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
         description = "Reads and changes a list as a whole.",
         subcommands = {ListGetCommand.class, ListPutCommand.class, ListRemoveCommand.class, ListRenumberCommand.class},
-        footer = {"", "Example:", "  confab list put prod/acme/orders hosts a.example b.example"})
+        footer = "  confab list put prod/acme/orders hosts a.example b.example")
 public final class ListCommand extends ProgramCommand {
 
     @Override

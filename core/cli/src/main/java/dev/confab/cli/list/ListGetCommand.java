@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "get",
         description = "Prints the items of a list, one a line; with their keys if they are not plain items from 0 on.",
-        footer = {"", "Example:", "  confab list get prod/acme/orders hosts"})
+        footer = "  confab list get prod/acme/orders hosts")
 final class ListGetCommand extends ClusterCommand {
 
     @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")

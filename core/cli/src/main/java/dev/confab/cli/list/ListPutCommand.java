@@ -42,8 +42,6 @@ import picocli.CommandLine.Parameters;
         name = "put",
         description = "Replaces a list as one change: now or later, permanently or temporarily, or as a rollout.",
         footer = {
-            "",
-            "Examples:",
             "  confab list put prod/acme/orders hosts a.example b.example --for 30m",
             "  confab list put prod/acme/gateway routes --file gateway.yml --steps 1,50%%"
         })

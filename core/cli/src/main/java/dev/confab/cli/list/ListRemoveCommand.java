@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "remove",
         description = "Removes a list, or one item of it without leaving a gap.",
-        footer = {"", "Example:", "  confab list remove prod/acme/orders hosts --item 0"})
+        footer = "  confab list remove prod/acme/orders hosts --item 0")
 final class ListRemoveCommand extends NamespaceWriteCommand {
 
     @Parameters(index = "1", paramLabel = "NAME", description = "The list's key, such as hosts.")

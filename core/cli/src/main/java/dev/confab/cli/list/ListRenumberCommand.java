@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "renumber",
         description = "Closes the gaps of a list.",
-        footer = {"", "Example:", "  confab list renumber prod/acme/orders hosts"})
+        footer = "  confab list renumber prod/acme/orders hosts")
 final class ListRenumberCommand extends NamespaceWriteCommand {
 
     @Parameters(index = "1", paramLabel = "NAME", description = "The list's key, such as hosts.")

@@ -22,8 +22,6 @@ import picocli.CommandLine.Option;
 @Command(
         description = "Runs a node without an application, until SIGTERM or Ctrl-C.",
         footer = {
-            "",
-            "Examples:",
             "  confab node",
             "  confab node --config confab.yml --discovery shop-confab:7600 --founders 3 --data-directory /var/lib/confab",
             "",

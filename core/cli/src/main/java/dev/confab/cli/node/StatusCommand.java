@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         description = "Shows the leader, the voters, each node's revision and problems. Exits with 3 without a leader.",
-        footer = {"", "Example:", "  confab status --check"})
+        footer = "  confab status --check")
 public final class StatusCommand extends ClusterCommand {
 
     @Option(

@@ -19,11 +19,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description = "Shows what differs between two moments of a namespace, or between two namespaces.",
+        footerHeading = "%nFROM and TO are " + PastMoment.SYNTAX + ".%n%nExamples:%n",
         footer = {
-            "",
-            "FROM and TO are " + PastMoment.SYNTAX + ".",
-            "",
-            "Examples:",
             "  confab diff prod/acme/orders \"1h ago\"",
             "  confab diff staging/acme/orders --with prod/acme/orders"
         })

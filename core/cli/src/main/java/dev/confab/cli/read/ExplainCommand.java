@@ -29,8 +29,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Shows which layer each of an application's values comes from, and what it overrides.",
         footer = {
-            "",
-            "Example:",
             "  confab explain prod/acme/orders checkout.timeout",
             "",
             "The layers are prod/acme/orders, prod/acme, prod and global. What a process overrides itself is not shown."

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description = "Searches the keys and values of all namespaces. Exits with 1 if nothing matches.",
-        footer = {"", "Example:", "  confab find db-old.example.com --in prod"})
+        footer = "  confab find db-old.example.com --in prod")
 public final class FindCommand extends ClusterCommand {
 
     @Parameters(

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description = "Prints a value. Without KEY, lists the keys; without NAMESPACE, the namespaces.",
-        footer = {"", "Example:", "  confab get prod/acme/orders checkout.timeout"})
+        footer = "  confab get prod/acme/orders checkout.timeout")
 public final class GetCommand extends ClusterCommand {
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description = "Shows who changed what, when and why, newest first: a key, a namespace or all.",
-        footer = {"", "Example:", "  confab history prod/acme/orders checkout.timeout"})
+        footer = "  confab history prod/acme/orders checkout.timeout")
 public final class HistoryCommand extends ClusterCommand {
 
     /** Of a change of more keys the table shows no more; {@code --json} has all. */

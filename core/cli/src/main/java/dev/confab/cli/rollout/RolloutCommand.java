@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
             RolloutControlCommand.Promote.class,
             RolloutControlCommand.Abort.class
         },
-        footer = {"", "Example:", "  confab rollout"})
+        footer = "  confab rollout")
 public final class RolloutCommand extends ClusterCommand {
 
     @Override

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "show",
         description = "Shows the candidates of a rollout, its step, and why each node has them or not.",
-        footer = {"", "Example:", "  confab rollout show r42"})
+        footer = "  confab rollout show r42")
 final class RolloutShowCommand extends ClusterCommand {
 
     @Parameters(paramLabel = "ID", description = "As rollout lists it.")

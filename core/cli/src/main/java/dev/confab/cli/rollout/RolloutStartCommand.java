@@ -23,8 +23,6 @@ import picocli.CommandLine.Parameters;
         name = "start",
         description = "Starts a rollout, and prints its id and plan. It goes on without this command.",
         footer = {
-            "",
-            "Examples:",
             "  confab rollout start prod/acme/orders http.timeout=300ms --steps 1,10%%,50%% --observe 5m",
             "  confab rollout start prod/acme/orders login.new=true --requests --label tier=beta --steps 100%% --paused"
         })

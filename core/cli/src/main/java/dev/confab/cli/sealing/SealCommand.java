@@ -23,8 +23,6 @@ import picocli.CommandLine.Parameters;
         description =
                 "Encrypts a value, or all values in a file, for a sealed namespace. Writes nothing to the cluster.",
         footer = {
-            "",
-            "Examples:",
             "  confab seal prod/acme/orders db.password",
             "  confab seal prod/acme/orders tls.key --file server.key --public-key acme.pub",
             "  confab seal prod/acme/orders --values secrets.yml --public-key acme.pub"

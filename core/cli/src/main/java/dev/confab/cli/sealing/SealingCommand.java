@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 @Command(
         description = "Lists the prefixes whose values are encrypted, and their keys. Seals, rotates and reseals.",
         subcommands = {SealingSetCommand.class, SealingResealCommand.class, SealingIdCommand.class},
-        footer = {"", "Example:", "  confab sealing"})
+        footer = "  confab sealing")
 public final class SealingCommand extends ClusterCommand {
 
     public static String notSealed(String namespace) {

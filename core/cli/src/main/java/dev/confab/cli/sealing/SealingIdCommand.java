@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "id",
         description = "Prints the id of a key file, as messages and sealed texts have it. Needs no cluster.",
-        footer = {"", "Example:", "  confab sealing id acme.pub"})
+        footer = "  confab sealing id acme.pub")
 final class SealingIdCommand extends ProgramCommand {
 
     @Parameters(paramLabel = "FILE", description = "A public or a private key, as PEM; - for standard input.")

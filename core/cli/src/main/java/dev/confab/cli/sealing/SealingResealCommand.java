@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "reseal",
         description = "Encrypts the present values of a prefix to its present key. Exits with 1 if some are left.",
-        footer = {"", "Example:", "  confab sealing reseal prod/acme --key-file old.key"})
+        footer = "  confab sealing reseal prod/acme --key-file old.key")
 final class SealingResealCommand extends PermissionCommand {
 
     @Parameters(paramLabel = "PREFIX", description = "As sealing lists it, or a namespace below it.")

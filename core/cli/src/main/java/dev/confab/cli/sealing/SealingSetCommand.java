@@ -25,8 +25,6 @@ import picocli.CommandLine.Parameters;
         name = "set",
         description = "Seals a prefix to a public key, for good, or rotates its key. Asks first.",
         footer = {
-            "",
-            "Example:",
             "  openssl genpkey -algorithm X25519 -out acme.key; openssl pkey -in acme.key -pubout -out acme.pub",
             "  confab sealing set prod/acme acme.pub"
         })

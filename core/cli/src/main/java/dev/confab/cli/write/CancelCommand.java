@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "cancel",
         description = "Drops a scheduled change, or makes a temporary value permanent.",
-        footer = {"", "Example:", "  confab pending cancel prod/acme/orders:checkout.limit"})
+        footer = "  confab pending cancel prod/acme/orders:checkout.limit")
 final class CancelCommand extends WriteCommand {
 
     @Parameters(paramLabel = "ID", description = "As pending lists it.")

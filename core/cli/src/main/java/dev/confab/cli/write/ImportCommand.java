@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description = "Imports a properties, YAML or JSON file as one change. Shows the difference first.",
-        footer = {"", "Example:", "  confab import prod/acme/orders application.yml --profile prod --dry-run"})
+        footer = "  confab import prod/acme/orders application.yml --profile prod --dry-run")
 public final class ImportCommand extends NamespaceWriteCommand {
 
     @Parameters(index = "1", paramLabel = "FILE", description = "- for standard input, with --format.")

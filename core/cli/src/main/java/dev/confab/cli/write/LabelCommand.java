@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description = "Names a revision of a namespace, for diff and rollback. Without LABEL, lists the labels.",
-        footer = {"", "Example:", "  confab label prod/acme/orders release-2026-12"})
+        footer = "  confab label prod/acme/orders release-2026-12")
 public final class LabelCommand extends NamespaceWriteCommand {
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "LABEL", description = "Such as release-7.")

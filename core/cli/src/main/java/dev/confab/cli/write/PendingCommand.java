@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 @Command(
         description = "Lists scheduled changes and temporary values.",
         subcommands = CancelCommand.class,
-        footer = {"", "Example:", "  confab pending"})
+        footer = "  confab pending")
 public final class PendingCommand extends ClusterCommand {
 
     @Override

@@ -33,8 +33,6 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Sets a key, now or later, permanently or temporarily.",
         footer = {
-            "",
-            "Examples:",
             "  confab put prod/acme/orders checkout.timeout 300ms --because OPS-77",
             "  confab put prod/acme/orders checkout.limit 0 --for 30m",
             "  confab put prod/acme/orders banner --file banner.txt"

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description = "Removes keys, all or none; asks if there are several.",
-        footer = {"", "Example:", "  confab remove prod/acme/orders checkout.old --because OPS-77"})
+        footer = "  confab remove prod/acme/orders checkout.old --because OPS-77")
 public final class RemoveCommand extends NamespaceWriteCommand {
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY", description = "Such as checkout.timeout.")

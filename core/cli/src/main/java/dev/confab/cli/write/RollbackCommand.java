@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description = "Returns a namespace, or some of its keys, to an earlier state, as one new change.",
-        footer = {"", "Example:", "  confab rollback prod/acme/orders --to \"30m ago\" --preview"})
+        footer = {"  confab rollback prod/acme/orders --to \"30m ago\" --preview"})
 public final class RollbackCommand extends NamespaceWriteCommand {
 
     @Parameters(index = "1..*", arity = "0..*", paramLabel = "KEY", description = "These keys only.")

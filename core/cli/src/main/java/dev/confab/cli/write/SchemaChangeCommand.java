@@ -34,8 +34,6 @@ abstract class SchemaChangeCommand extends NamespaceWriteCommand {
             name = "set",
             description = "Sets the rules of a file, one on each line: a key or pattern, a colon, and its rule.",
             footer = {
-                "",
-                "Example:",
                 "  confab schema set prod/acme/orders orders.schema --dry-run",
                 "",
                 "with this in orders.schema:",
@@ -74,7 +72,7 @@ abstract class SchemaChangeCommand extends NamespaceWriteCommand {
     @Command(
             name = "remove",
             description = "Removes rules, all or none; asks if there are several.",
-            footer = {"", "Example:", "  confab schema remove prod/acme/orders checkout.timeout rule:pool"})
+            footer = "  confab schema remove prod/acme/orders checkout.timeout rule:pool")
     static final class RemoveRules extends SchemaChangeCommand {
 
         @Parameters(index = "1..*", arity = "1..*", paramLabel = "RULE", description = "Its key, pattern or name.")

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Prints the schema of a namespace, as a file for schema set. Sets and removes its rules.",
         subcommands = {SchemaChangeCommand.SetRules.class, SchemaChangeCommand.RemoveRules.class},
-        footer = {"", "Example:", "  confab schema prod/acme/orders > orders.schema"})
+        footer = "  confab schema prod/acme/orders > orders.schema")
 public final class SchemaCommand extends ClusterCommand {
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
