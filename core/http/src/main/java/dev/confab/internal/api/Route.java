@@ -32,6 +32,10 @@ record Route(
     }
 
     boolean isRead() {
+        return isRead(method, kind);
+    }
+
+    private static boolean isRead(String method, Kind kind) {
         return method.equals("GET") || kind == Kind.QUESTION;
     }
 
@@ -49,7 +53,7 @@ record Route(
      * Returns a route that answers with JSON.
      *
      * @param line the method and the path
-     * @param parameters their names, with blanks between them
+     * @param parameters their names, with blanks between them; a write also gets {@code because} and {@code as}
      */
     static Route json(String line, String parameters, Kind kind, Function<Call, Record> handler) {
         return of(line, parameters, kind, call -> isLast -> call.ok(handler.apply(call)));
@@ -73,7 +77,8 @@ record Route(
         Stream<String> outOfPath = Stream.of("namespace", "key", "pending")
                 .filter(part -> line.contains("{" + part + "}"))
                 .map(part -> part + "Name");
-        List<String> names = Stream.concat(Stream.of(parameters.split(" ", -1)), outOfPath)
+        String all = isRead(parts[0], kind) ? parameters : "because as " + parameters;
+        List<String> names = Stream.concat(Stream.of(all.split(" ", -1)), outOfPath)
                 .filter(name -> !name.isEmpty())
                 .toList();
         return new Route(parts[0], parts[1], names, kind, handler, Pattern.compile(regex));
