@@ -12,7 +12,6 @@ import dev.confab.internal.spring.start.StartFailure;
 import dev.confab.internal.spring.start.TestContexts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.context.event.ApplicationContextInitializedEvent;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.event.ApplicationFailedEvent;
@@ -23,9 +22,7 @@ import org.springframework.boot.context.logging.LoggingApplicationListener;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
-import org.springframework.core.annotation.Order;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
@@ -113,11 +110,9 @@ final class NodeStarter implements ApplicationListener<SpringApplicationEvent>, 
         }
         if (node != null) {
             context = initialized;
-            NodeCloser closer = new NodeCloser(node, initialized);
-            initialized.addApplicationListener(closer);
-            initialized.addApplicationListener(
-                    new ReadinessListener(initialized, node.properties().beans()));
-            node.addTo(initialized, closer);
+            ReadinessListener listener = new ReadinessListener(initialized, node);
+            initialized.addApplicationListener(listener);
+            node.addTo(initialized, listener::closeNodeIfClosing);
         }
     }
 
@@ -132,39 +127,6 @@ final class NodeStarter implements ApplicationListener<SpringApplicationEvent>, 
         } finally {
             if (context == null || !context.isActive()) {
                 failed.close();
-            }
-        }
-    }
-
-    /** Closes the node with the beans of a closing context. A failed refresh destroys them too, but needs the node to report that. */
-    @Order(HIGHEST_PRECEDENCE) // a listener that throws keeps the event from later ones
-    private static final class NodeCloser implements ApplicationListener<ContextClosedEvent>, DisposableBean {
-
-        private final RunningNode node;
-        private final ConfigurableApplicationContext context;
-        private volatile boolean isClosing;
-
-        NodeCloser(RunningNode node, ConfigurableApplicationContext context) {
-            this.node = node;
-            this.context = context;
-        }
-
-        @Override
-        public boolean supportsAsyncExecution() {
-            return false;
-        }
-
-        @Override
-        public void onApplicationEvent(ContextClosedEvent event) {
-            if (event.getApplicationContext().equals(context)) {
-                isClosing = true;
-            }
-        }
-
-        @Override
-        public void destroy() {
-            if (isClosing) {
-                node.close();
             }
         }
     }

@@ -1,6 +1,5 @@
 package dev.confab.internal.spring.start;
 
-import dev.confab.internal.spring.source.ApplicationBeans;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationContext;
@@ -8,17 +7,17 @@ import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.SmartApplicationListener;
 
-/** Passes the readiness state of an application on to its node. It also receives the events of child contexts. Thread-safe. */
+/** Passes the readiness state of an application on to its node, and closes the node with it. It also receives the events of child contexts. Thread-safe. */
 public final class ReadinessListener implements SmartApplicationListener {
 
     private final ApplicationContext context;
-    private final ApplicationBeans beans;
+    private final RunningNode node;
     private boolean hasAccepted;
-    private boolean isClosing;
+    private volatile boolean isClosing;
 
-    public ReadinessListener(ApplicationContext context, ApplicationBeans beans) {
+    public ReadinessListener(ApplicationContext context, RunningNode node) {
         this.context = context;
-        this.beans = beans;
+        this.node = node;
     }
 
     @Override
@@ -41,13 +40,20 @@ public final class ReadinessListener implements SmartApplicationListener {
         boolean isFromChild = event.getSource() instanceof ApplicationContext source && !source.equals(context);
         if (event instanceof ContextClosedEvent && !isFromChild) {
             isClosing = true; // only a web application announces that it refuses traffic
-            beans.setAcceptingTraffic(false);
+            node.properties().beans().setAcceptingTraffic(false);
         } else if (event instanceof AvailabilityChangeEvent<?> change
                 && change.getState() instanceof ReadinessState state
                 && (hasAccepted || !isFromChild)) { // a child may be ready while this application still starts
             boolean accepts = state == ReadinessState.ACCEPTING_TRAFFIC;
             hasAccepted |= accepts;
-            beans.setAcceptingTraffic(accepts && !isClosing);
+            node.properties().beans().setAcceptingTraffic(accepts && !isClosing);
+        }
+    }
+
+    /** Closes the node with the beans of a closing context. A failed refresh destroys them too, but needs the node to report that. */
+    public void closeNodeIfClosing() {
+        if (isClosing) {
+            node.close();
         }
     }
 }
