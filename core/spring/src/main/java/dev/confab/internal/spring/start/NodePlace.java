@@ -1,6 +1,8 @@
 package dev.confab.internal.spring.start;
 
 import dev.confab.gossip.wire.Address;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.membership.Seed;
 import dev.confab.internal.local.LocalAddresses;
 import dev.confab.internal.local.PodDefaults;
 import java.util.List;
@@ -17,19 +19,6 @@ import org.jspecify.annotations.Nullable;
 record NodePlace(String name, Optional<String> listen) {
 
     private static final int NAME_CHARS_MAX = 64;
-
-    /** An entry of the seed list. */
-    private record Seed(Optional<String> name, Address address) {
-
-        static Seed parse(String text) {
-            int equals = text.indexOf('=');
-            return new Seed(
-                    equals < 0
-                            ? Optional.empty()
-                            : Optional.of(text.substring(0, equals).trim()),
-                    Address.parse(text.substring(equals + 1).trim()));
-        }
-    }
 
     /**
      * What is known of the place.
@@ -64,7 +53,7 @@ record NodePlace(String name, Optional<String> listen) {
         Optional<Seed> own = own(known);
         String name = known.node() != null
                 ? known.node()
-                : own.flatMap(Seed::name).orElseGet(() -> nameOf(known.application()));
+                : own.flatMap(Seed::name).map(PeerId::name).orElseGet(() -> nameOf(known.application()));
         if (known.listen() != null || known.others().isEmpty()) {
             return new NodePlace(name, Optional.ofNullable(known.listen()));
         }
@@ -94,7 +83,7 @@ record NodePlace(String name, Optional<String> listen) {
     /** By name if both are known, else by the address that is set, else by the machine. */
     private static boolean isOwn(Known known, Seed seed) {
         if (known.node() != null && seed.name().isPresent()) {
-            return seed.name().get().equals(known.node());
+            return seed.name().get().name().equals(known.node());
         }
         String reached = known.advertise() != null ? known.advertise() : known.listen();
         return reached != null
