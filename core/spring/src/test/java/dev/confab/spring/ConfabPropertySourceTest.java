@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.Confab;
 import dev.confab.Transaction;
 import dev.confab.internal.spring.source.ConfabPropertySource;
-import dev.confab.internal.spring.source.PropertyChanges;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +97,7 @@ final class ConfabPropertySourceTest {
     void shouldTellWhichPropertiesChanged() {
         try (ConfigurableApplicationContext context = Application.inMemory(Empty.class)) {
             List<Set<String>> told = new ArrayList<>();
-            PropertyChanges changes = context.getBean(PropertyChanges.class);
+            ConfabPropertySource changes = context.getBean(ConfabPropertySource.class);
             changes.listen(names -> {
                 throw new IllegalStateException("broken on purpose");
             });

@@ -132,7 +132,12 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
         return containsProperty(name) ? new LayerOrigin(source, name) : null;
     }
 
-    @Override
+    /**
+     * Calls that listener with the names of the properties that got another value, a new one or none, in the spelling of the layers,
+     * and of those whose keys changed places. One
+     * call at a time, on a thread of the node, until the context is closed; what changes during a call comes in the next. When it is
+     * called the property source has the changes already.
+     */
     public void listen(Consumer<Set<String>> listener) {
         listeners.add(listener);
     }

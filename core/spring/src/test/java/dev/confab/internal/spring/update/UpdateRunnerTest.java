@@ -141,9 +141,6 @@ final class UpdateRunnerTest {
                 new Supervisor("n", System::nanoTime));
 
         @Override
-        public void listen(Consumer<Set<String>> listener) {}
-
-        @Override
         public void atOneRevision(Runnable action) {
             action.run();
         }
