@@ -3,7 +3,7 @@ package dev.confab.benchmarks.peers;
 /** A column of the table. */
 enum Contender {
     BUILD("build", "confab", "confab.ConfabMember", "confab-core"),
-    BASELINE("0.3.0", "confab", "confab.ConfabMember", "confab-core"),
+    BASELINE("baseline", "confab", "confab.ConfabMember", "confab-core"),
     JGROUPS_RAFT("jgroups-raft", "jgroups-raft", "jgroupsraft.JGroupsRaftMember", "jgroups(-raft)?"),
     INFINISPAN("Infinispan", "infinispan", "infinispan.InfinispanMember", "infinispan-core|jgroups"),
     ETCD("etcd", "etcd", "etcd.EtcdMember", "jetcd-core");

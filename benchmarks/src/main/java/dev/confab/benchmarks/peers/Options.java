@@ -20,8 +20,8 @@ record Options(List<Group> groups, List<Contender> contenders, Map<Contender, Pa
     static final String USAGE = """
             java -jar benchmarks/target/benchmarks.jar peers [options] [groups and contenders; by default all]
               groups             start spring first warm heap get silence failover
-              contenders         build 0.3.0 jgroups-raft infinispan etcd
-              --baseline FOLDER  the Confab jars of 0.3.0; without it, that column is left out
+              contenders         build baseline jgroups-raft infinispan etcd
+              --baseline FOLDER  Confab jars to compare with; without it, that column is left out
               --build FOLDER     Confab jars to measure instead of this build's
               --runs NUMBER      how often each time is measured; 3 by default
               --warm-up SECONDS  the longest warm-up of the voters in the group warm; 90 by default

@@ -24,7 +24,7 @@ public final class Peers {
 
     private Peers() {}
 
-    /** Returns the exit status: 0, or 1 if a contender failed, or 2 if nothing could be measured. A missed target is no failure. */
+    /** Returns the exit status: 0, or 1 if a contender failed, or 2 if nothing could be measured. */
     public static int run(List<String> arguments, PrintStream out) throws InterruptedException {
         Options options;
         Map<Contender, List<Path>> classPaths;
@@ -81,7 +81,7 @@ public final class Peers {
             List<Path> classPath = classPath(contender, folder);
             Optional<String> server = contender == Contender.ETCD ? etcdVersion() : Optional.empty();
             if (contender == Contender.BASELINE && folder.isEmpty()) {
-                out.println("- 0.3.0 is left out: name the folder of its jars with `--baseline`");
+                out.println("- the baseline is left out: name the folder of its jars with `--baseline`");
             } else if (contender == Contender.ETCD && server.isEmpty()) {
                 out.println("- etcd is left out: there is no `etcd` on the PATH");
             } else {

@@ -1,71 +1,49 @@
 package dev.confab.benchmarks.peers;
 
-import static dev.confab.benchmarks.peers.Contender.BASELINE;
-import static dev.confab.benchmarks.peers.Contender.ETCD;
-import static dev.confab.benchmarks.peers.Contender.JGROUPS_RAFT;
-import static dev.confab.benchmarks.peers.Target.atLeast;
-import static dev.confab.benchmarks.peers.Target.atMost;
-
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of the table, in their order. */
-@SuppressWarnings("ImmutableEnumChecker") // The targets are immutable.
 enum Row {
-    JOIN(
-            Group.START,
-            "a new follower joins 1,000 keys, from `main` to ready, s",
-            atMost(0.55, BASELINE),
-            atMost(1, ETCD)),
-    JOIN_SHARED(Group.START, "a join with class data sharing, s", atMost(1, BASELINE)),
-    JOIN_TLS(Group.START, "a join with TLS, s", atMost(0.7, BASELINE)),
-    RESTART(Group.START, "a follower restarts from its disk, s", atMost(0.8, BASELINE)),
-    RESTART_TLS(Group.START, "a restart with TLS, s", atMost(1, BASELINE)),
-    SPRING(
-            Group.SPRING,
-            "the Spring example joins with TLS, from its launch until it accepts traffic, s",
-            atMost(1, BASELINE)),
-    SPRING_ADDED(Group.SPRING, "what Confab adds to that, s", atMost(0.6, BASELINE)),
+    JOIN(Group.START, "a new follower joins 1,000 keys, from `main` to ready, s"),
+    JOIN_SHARED(Group.START, "a join with class data sharing, s"),
+    JOIN_TLS(Group.START, "a join with TLS, s"),
+    RESTART(Group.START, "a follower restarts from its disk, s"),
+    RESTART_TLS(Group.START, "a restart with TLS, s"),
+    SPRING(Group.SPRING, "the Spring example joins with TLS, from its launch until it accepts traffic, s"),
+    SPRING_ADDED(Group.SPRING, "what Confab adds to that, s"),
     SPRING_ALONE(Group.SPRING, "the example without Confab, with an archive of its classes, s"),
     SPRING_TRAINED(Group.SPRING, "the example joins, with the archive of a run without a cluster, s"),
     SPRING_JOINED(Group.SPRING, "the same with the archive of a real join, s"),
-    VOTER_RESTART(Group.FAILOVER, "a voter restarts from its disk after `kill -9`, s", atMost(1, BASELINE)),
+    VOTER_RESTART(Group.FAILOVER, "a voter restarts from its disk after `kill -9`, s"),
     FIRST_PUT(
             Group.FIRST,
-            "the first put of three JVMs, 1 s after they are ready, from a voter that does not lead to both other listeners, ms",
-            atMost(1, BASELINE)),
-    TENTH_PUT(Group.FIRST, "the tenth put, ms", atMost(1, BASELINE)),
-    EARLY_PROPAGATION(Group.FIRST, "put to both listeners at 100 a second, first seconds, ms", atMost(1, BASELINE)),
-    WARM_PROPAGATION(Group.WARM, "put to both listeners at 100 a second, warm, ms", atMost(1, BASELINE)),
-    PUT(Group.WARM, "durable put on the leader, warm, ms", atMost(1, BASELINE)),
-    RATE(Group.WARM, "durable puts a second on the leader, 64 outstanding, warm", atLeast(0.5, JGROUPS_RAFT)),
-    ALLOCATION(Group.WARM, "allocated for one of those puts on three voters, kB", atMost(1, BASELINE)),
+            "the first put of three JVMs, 1 s after they are ready, from a voter that does not lead to both other listeners, ms"),
+    TENTH_PUT(Group.FIRST, "the tenth put, ms"),
+    EARLY_PROPAGATION(Group.FIRST, "put to both listeners at 100 a second, first seconds, ms"),
+    WARM_PROPAGATION(Group.WARM, "put to both listeners at 100 a second, warm, ms"),
+    PUT(Group.WARM, "durable put on the leader, warm, ms"),
+    RATE(Group.WARM, "durable puts a second on the leader, 64 outstanding, warm"),
+    ALLOCATION(Group.WARM, "allocated for one of those puts on three voters, kB"),
     FOLLOWER_TIME(
             Group.WARM,
-            "processor time of a listening follower for each commit at 100 a second, without the JIT compiler, us",
-            atMost(1, BASELINE)),
-    HEAP(
-            Group.HEAP,
-            "heap of a voter for each entry of 207 B, one commit each, 64 outstanding, B",
-            atMost(1, BASELINE)),
-    GET(Group.GET, "`get(key, fallback)`, ns", atMost(1, BASELINE)),
-    GET_RATIO(Group.GET, "`get(key, fallback)` as a multiple of `ConcurrentHashMap`", atMost(1, BASELINE)),
-    SILENT_VOTERS(Group.SILENCE, "three silent voters together, % of a core", atMost(1, BASELINE)),
-    SILENT_FOLLOWER(Group.SILENCE, "a silent follower, % of a core", atMost(1, BASELINE)),
-    KILL(Group.FAILOVER, "next write after `kill -9` of the leader, s", atMost(1, BASELINE)),
-    STOP(Group.FAILOVER, "next write after `kill -STOP` of the leader, s", atMost(1, BASELINE));
+            "processor time of a listening follower for each commit at 100 a second, without the JIT compiler, us"),
+    HEAP(Group.HEAP, "heap of a voter for each entry of 207 B, one commit each, 64 outstanding, B"),
+    GET(Group.GET, "`get(key, fallback)`, ns"),
+    GET_RATIO(Group.GET, "`get(key, fallback)` as a multiple of `ConcurrentHashMap`"),
+    SILENT_VOTERS(Group.SILENCE, "three silent voters together, % of a core"),
+    SILENT_FOLLOWER(Group.SILENCE, "a silent follower, % of a core"),
+    KILL(Group.FAILOVER, "next write after `kill -9` of the leader, s"),
+    STOP(Group.FAILOVER, "next write after `kill -STOP` of the leader, s");
 
     private static final String NO_DISK = "Has no disk, so a restart is a join.";
     private static final String NO_TLS = "Supports TLS, but this command sets it up only for Confab and etcd.";
 
     private final Group group;
     private final String what;
-    private final List<Target> targets;
 
-    Row(Group group, String what, Target... targets) {
+    Row(Group group, String what) {
         this.group = group;
         this.what = what;
-        this.targets = List.of(targets);
     }
 
     Group group() {
@@ -74,10 +52,6 @@ enum Row {
 
     String what() {
         return what;
-    }
-
-    List<Target> targets() {
-        return targets;
     }
 
     /** Why that contender has no figure here, or what a reader must know about it. */

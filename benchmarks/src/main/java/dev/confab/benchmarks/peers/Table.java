@@ -60,19 +60,14 @@ final class Table {
     }
 
     String markdown(List<Group> groups) {
-        StringBuilder text = new StringBuilder("| What | " + cells(contenders) + " | Target | Ratio | Met |\n");
-        text.append("|---".repeat(contenders.size() + 4)).append("|\n");
+        StringBuilder text = new StringBuilder("| What | " + cells(contenders) + " |\n");
+        text.append("|---".repeat(contenders.size() + 1)).append("|\n");
         for (Row row : Row.values()) {
             if (groups.contains(row.group())) {
                 List<String> cells = contenders.stream()
                         .map(each -> figure(new Cell(row, each)) + mark(row, each))
                         .toList();
-                if (row.targets().isEmpty()) {
-                    text.append("| " + row.what() + " | " + cells(cells) + " | - | - | - |\n");
-                }
-                for (Target target : row.targets()) {
-                    text.append("| " + row.what() + " | " + cells(cells) + " | " + verdict(row, target) + " |\n");
-                }
+                text.append("| " + row.what() + " | " + cells(cells) + " |\n");
             }
         }
         remarks.forEach(line -> text.append("\n" + line + "\n"));
@@ -102,16 +97,6 @@ final class Table {
             footnotes.add(footnote);
         }
         return " [^" + (footnotes.indexOf(footnote) + 1) + "]";
-    }
-
-    private String verdict(Row row, Target target) {
-        Contender reference = target.reference();
-        Cell own = new Cell(row, Contender.BUILD);
-        if (!isComplete(own) || !isComplete(new Cell(row, reference))) {
-            return target + " | - | unknown";
-        }
-        Spread other = spread(figures, new Cell(row, reference));
-        return target + " | " + target.verdict(spread(figures, own), other);
     }
 
     private boolean isComplete(Cell cell) {

@@ -22,16 +22,16 @@ final class PeersTest {
         assumeTrue(Files.isDirectory(Peers.lib(Contender.BUILD)), "the peers are built only with -Ppeers");
         List<ProcessHandle> before = ProcessHandle.current().descendants().toList();
 
-        String ofCluster = run("--quick", "first", "build", "0.3.0");
+        String ofCluster = run("--quick", "first", "build", "baseline");
         String ofPeers = run("--quick", "heap", "jgroups-raft", "infinispan");
 
-        assertThat(ofCluster).contains("0.3.0 is left out").containsPattern("the tenth put, ms \\|" + FIGURE);
+        assertThat(ofCluster).contains("baseline is left out").containsPattern("the tenth put, ms \\|" + FIGURE);
         assertThat(ofPeers).containsPattern("64 outstanding, B \\|" + FIGURE.repeat(2));
         assertThat(ProcessHandle.current().descendants()).isSubsetOf(before);
     }
 
     @Test
-    void shouldJudgeByMediansAndShowFailuresInTheirCells() {
+    void shouldShowMediansAndFailuresInTheirCells() {
         Table table = new Table(List.of(Contender.BUILD, Contender.BASELINE, Contender.ETCD), 3);
         for (double millis : new double[] {30, 20, 70}) {
             table.add(Row.FIRST_PUT, Contender.BUILD, millis);
@@ -42,9 +42,8 @@ final class PeersTest {
         table.fail(Group.FIRST, Contender.ETCD, "no\nleader");
 
         assertThat(table.markdown(List.of(Group.FIRST)))
-                .contains(
-                        "| 30.0 (20.0-70.0) | 60.0 (60.0-60.0) | failed: no leader [^1] | <= 1 x 0.3.0 | 0.50 | yes |")
-                .contains("| 5.00 (5.00-5.00) | - | failed: no leader [^1] | <= 1 x 0.3.0 | - | unknown |");
+                .contains("| 30.0 (20.0-70.0) | 60.0 (60.0-60.0) | failed: no leader [^1] |\n")
+                .contains("| 5.00 (5.00-5.00) | - | failed: no leader [^1] |\n");
     }
 
     private static String run(String... arguments) throws Exception {
