@@ -58,6 +58,7 @@ public final class Main {
         all.put("sealed", new SealedStart(List.of(1_000, 10_000)));
         all.put("nodes", new RealFleet());
         all.put("signatures", new SignedFleet(Integer.getInteger("nodes", 100)));
+        all.put("large", new LargeFleet(Integer.getInteger("followers", 500), Boolean.getBoolean("tls")));
         all.put("waits", new HttpWaits(Integer.getInteger("clients", 1_000)));
         all.put("regions", new Regions(6, Duration.ofMillis(80)));
         all.put("floor", new Floor());

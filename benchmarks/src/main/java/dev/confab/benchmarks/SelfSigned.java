@@ -48,7 +48,13 @@ public final class SelfSigned implements AutoCloseable {
     }
 
     Tls tls(String name) {
-        return Tls.pkcs12(store(name), PASSWORD.toCharArray(), store("trusted"), PASSWORD.toCharArray());
+        return tls(home, name);
+    }
+
+    /** For another process, which knows the directory. */
+    static Tls tls(Path home, String name) {
+        char[] password = PASSWORD.toCharArray();
+        return Tls.pkcs12(home.resolve(name + ".p12"), password, home.resolve("trusted.p12"), password);
     }
 
     private Path store(String name) {

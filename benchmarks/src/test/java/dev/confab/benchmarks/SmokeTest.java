@@ -10,6 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** The harnesses run and give figures; what they are is nobody's business here. */
 @Tag("system")
@@ -25,6 +27,12 @@ final class SmokeTest {
     @Test
     void shouldMeasureSignatures() throws Exception {
         assertThat(new SignedFleet(4).run(TINY)).hasSize(3).allSatisfy(SmokeTest::hasFigures);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldMeasureALargeFleet() throws Exception {
+        assertThat(new LargeFleet(4, false).run(TINY)).hasSize(11).allSatisfy(SmokeTest::hasFigures);
     }
 
     @Test

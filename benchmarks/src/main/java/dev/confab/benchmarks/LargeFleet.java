@@ -1,0 +1,156 @@
+package dev.confab.benchmarks;
+
+import dev.confab.Confab;
+import dev.confab.gossip.PeerChange;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+/**
+ * Hundreds of real nodes with a secret, through puts, a shortage of processor time and kills. Each voter has a JVM, the followers share
+ * four, and one more follower in this JVM writes. Linux only.
+ */
+final class LargeFleet implements Harness {
+
+    private static final int VOTERS = 3;
+    private static final int QUARTERS = 4;
+    private static final int HOGS = 300;
+
+    private final int followers;
+    private final boolean hasTls;
+    private final List<Child> processes = new ArrayList<>();
+    private final List<Row> rows = new ArrayList<>();
+    private final AtomicInteger deaths = new AtomicInteger();
+    private int puts;
+
+    LargeFleet(int followers, boolean hasTls) {
+        this.followers = followers;
+        this.hasTls = hasTls;
+    }
+
+    @Override
+    public List<Row> run(Scale scale) throws Exception {
+        Path home = Directories.temporary();
+        String[] arguments = {home.toString(), String.join(",", Ports.freeAddresses(VOTERS)), String.valueOf(hasTls)};
+        try (SelfSigned certificates = new SelfSigned(home)) {
+            certificates.add("node", "-keyalg EC -groupname secp256r1");
+            try {
+                IntStream.range(0, VOTERS + QUARTERS)
+                        .forEach(i -> processes.add(Child.start(FleetProcess.class, arguments)));
+                IntStream.range(0, VOTERS).forEach(i -> processes.get(i).ask("start " + i));
+                try (Confab writer = new FleetProcess(arguments).start(VOTERS)) {
+                    writer.listenToPeers(event -> deaths.addAndGet(event.change() == PeerChange.FAILED ? 1 : 0));
+                    measure(writer, scale.span());
+                }
+            } finally {
+                processes.forEach(Child::close);
+            }
+        }
+        return rows;
+    }
+
+    /** All waits are multiples of the span, which is 5 s in a full run. */
+    private void measure(Confab writer, Duration span) throws InterruptedException {
+        long begin = System.currentTimeMillis();
+        IntStream.range(0, followers)
+                .forEach(i -> processes.get(VOTERS + i % QUARTERS).ask("start " + (VOTERS + 1 + i)));
+        add(
+                followers + " followers" + (hasTls ? " with TLS" : "") + " join one by one",
+                (System.currentTimeMillis() - begin) / 1000 + " s");
+        rest(span, 8);
+        add("the first put, to the last listener", put(writer) + " ms");
+        puts(writer, (int) (40 * span.toSeconds() / 5), span);
+        add("a warm put", puts(writer, 15, span));
+        begin = System.currentTimeMillis();
+        boolean isReached = writer.awaitApplied(writer.head().revision(), 1, FleetProcess.PATIENCE)
+                .join()
+                .isReached();
+        add("`awaitApplied` for all", isReached ? System.currentTimeMillis() - begin + " ms" : "not reached");
+        rest(span, 10);
+        add("at rest", cost(span, QUARTERS));
+
+        starve(span.multipliedBy(6));
+        rest(span, 21);
+        add("two minutes after " + HOGS + " threads took the processors for 30 s", cost(span, QUARTERS));
+        add("a put then", puts(writer, 9, span));
+
+        processes
+                .remove(Integer.parseInt(writer.leader().orElseThrow().substring("node-".length())))
+                .close();
+        add("a put right after `kill -9` of the leader", put(writer) + " ms");
+        rest(span, 4);
+        processes.remove(processes.size() - 1).close();
+        add("a put right after `kill -9` of a quarter", put(writer) + " ms");
+        rest(span, 21);
+        add("two minutes later", cost(span, QUARTERS - 1));
+        add("a put then", puts(writer, 9, span));
+    }
+
+    private void add(String what, String figure) {
+        rows.add(new Row(what, figure, deaths + " deaths reported to the writer so far"));
+        System.err.println(rows.get(rows.size() - 1));
+    }
+
+    private long put(Confab writer) {
+        String value = "value-" + puts++;
+        long begin = System.currentTimeMillis();
+        writer.map(LocalCluster.NAMESPACE).put("key", value).join();
+        return processes.stream()
+                        .mapToLong(each -> Long.parseLong(each.ask("heard " + value)))
+                        .max()
+                        .orElseThrow()
+                - begin;
+    }
+
+    private String puts(Confab writer, int count, Duration span) throws InterruptedException {
+        List<Long> millis = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            millis.add(put(writer));
+            rest(span.dividedBy(5), 1);
+        }
+        return Spread.of(millis.stream().mapToDouble(Long::doubleValue)).text("%.0f") + " ms";
+    }
+
+    /** Of the followers in the last JVMs, over three spans. */
+    private String cost(Duration span, int quarters) throws InterruptedException {
+        long before = used("nanos", quarters);
+        rest(span, 3);
+        double nodes = (double) followers * quarters / QUARTERS;
+        double percent = 100.0 * (used("nanos", quarters) - before) / (3 * span.toNanos()) / nodes;
+        return String.format(
+                Locale.ROOT,
+                "%.2f %% of a core and %.0f descriptors for each follower",
+                percent,
+                used("descriptors", quarters) / nodes);
+    }
+
+    private long used(String what, int quarters) {
+        return processes.stream()
+                .skip(processes.size() - (long) quarters)
+                .mapToLong(each -> Long.parseLong(each.ask("used " + what)))
+                .sum();
+    }
+
+    private static void starve(Duration duration) throws InterruptedException {
+        CompletableFuture<Long> endNanos =
+                new CompletableFuture<>(); // else the first would keep the others from starting
+        Runnable hog = () -> {
+            for (long end = endNanos.join(); System.nanoTime() - end < 0; ) {
+                Thread.onSpinWait();
+            }
+        };
+        IntStream.range(0, HOGS).forEach(i -> new Thread(hog).start());
+        endNanos.complete(System.nanoTime() + duration.toNanos());
+        rest(duration, 1);
+    }
+
+    private static void rest(Duration span, int times) throws InterruptedException {
+        TimeUnit.MILLISECONDS.sleep(times * span.toMillis());
+    }
+}
