@@ -47,7 +47,8 @@ final class FleetProcess {
         return switch (question) {
             case "start" -> start(Integer.parseInt(argument)).head().revision();
             case "heard" -> awaitHeard(argument);
-            default -> argument.equals("nanos") ? system.getProcessCpuTime() : system.getOpenFileDescriptorCount();
+            case "used" -> argument.equals("nanos") ? system.getProcessCpuTime() : system.getOpenFileDescriptorCount();
+            default -> throw new IllegalArgumentException("expected start, heard or used, found " + question);
         };
     }
 

@@ -20,6 +20,7 @@ final class LargeFleet implements Harness {
 
     private static final int VOTERS = 3;
     private static final int QUARTERS = 4;
+    private static final int WARM_UP_PUTS = 40;
     private static final int HOGS = 300;
 
     private final int followers;
@@ -29,6 +30,9 @@ final class LargeFleet implements Harness {
     private final AtomicInteger deaths = new AtomicInteger();
     private int puts;
 
+    /** The unit of all waits; shorter in a quick run. */
+    private Duration second = Duration.ZERO;
+
     LargeFleet(int followers, boolean hasTls) {
         this.followers = followers;
         this.hasTls = hasTls;
@@ -36,6 +40,7 @@ final class LargeFleet implements Harness {
 
     @Override
     public List<Row> run(Scale scale) throws Exception {
+        second = scale.span().dividedBy(Scale.FULL.span().toSeconds());
         Path home = Directories.temporary();
         String[] arguments = {home.toString(), String.join(",", Ports.freeAddresses(VOTERS)), String.valueOf(hasTls)};
         try (SelfSigned certificates = new SelfSigned(home)) {
@@ -46,7 +51,7 @@ final class LargeFleet implements Harness {
                 IntStream.range(0, VOTERS).forEach(i -> processes.get(i).ask("start " + i));
                 try (Confab writer = new FleetProcess(arguments).start(VOTERS)) {
                     writer.listenToPeers(event -> deaths.addAndGet(event.change() == PeerChange.FAILED ? 1 : 0));
-                    measure(writer, scale.span());
+                    measure(writer);
                 }
             } finally {
                 processes.forEach(Child::close);
@@ -55,41 +60,42 @@ final class LargeFleet implements Harness {
         return rows;
     }
 
-    /** All waits are multiples of the span, which is 5 s in a full run. */
-    private void measure(Confab writer, Duration span) throws InterruptedException {
+    private void measure(Confab writer) throws InterruptedException {
         long begin = System.currentTimeMillis();
         IntStream.range(0, followers)
                 .forEach(i -> processes.get(VOTERS + i % QUARTERS).ask("start " + (VOTERS + 1 + i)));
         add(
                 followers + " followers" + (hasTls ? " with TLS" : "") + " join one by one",
                 (System.currentTimeMillis() - begin) / 1000 + " s");
-        rest(span, 8);
+        rest(40);
         add("the first put, to the last listener", put(writer) + " ms");
-        puts(writer, (int) (40 * span.toSeconds() / 5), span);
-        add("a warm put", puts(writer, 15, span));
+        puts(writer, WARM_UP_PUTS);
+        add("a warm put", puts(writer, 15));
         begin = System.currentTimeMillis();
-        boolean isReached = writer.awaitApplied(writer.head().revision(), 1, FleetProcess.PATIENCE)
+        if (!writer.awaitApplied(writer.head().revision(), 1, FleetProcess.PATIENCE)
                 .join()
-                .isReached();
-        add("`awaitApplied` for all", isReached ? System.currentTimeMillis() - begin + " ms" : "not reached");
-        rest(span, 10);
-        add("at rest", cost(span, QUARTERS));
+                .isReached()) {
+            throw new IllegalStateException("not all nodes confirmed the last put");
+        }
+        add("`awaitApplied` for all", System.currentTimeMillis() - begin + " ms");
+        rest(50);
+        add("at rest", cost(QUARTERS));
 
-        starve(span.multipliedBy(6));
-        rest(span, 21);
-        add("two minutes after " + HOGS + " threads took the processors for 30 s", cost(span, QUARTERS));
-        add("a put then", puts(writer, 9, span));
+        starve(30);
+        rest(105);
+        add("two minutes after " + HOGS + " threads took the processors for 30 s", cost(QUARTERS));
+        add("a put then", puts(writer, 9));
 
         processes
                 .remove(Integer.parseInt(writer.leader().orElseThrow().substring("node-".length())))
                 .close();
         add("a put right after `kill -9` of the leader", put(writer) + " ms");
-        rest(span, 4);
+        rest(20);
         processes.remove(processes.size() - 1).close();
         add("a put right after `kill -9` of a quarter", put(writer) + " ms");
-        rest(span, 21);
-        add("two minutes later", cost(span, QUARTERS - 1));
-        add("a put then", puts(writer, 9, span));
+        rest(105);
+        add("two minutes later", cost(QUARTERS - 1));
+        add("a put then", puts(writer, 9));
     }
 
     private void add(String what, String figure) {
@@ -108,21 +114,21 @@ final class LargeFleet implements Harness {
                 - begin;
     }
 
-    private String puts(Confab writer, int count, Duration span) throws InterruptedException {
+    private String puts(Confab writer, int count) throws InterruptedException {
         List<Long> millis = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             millis.add(put(writer));
-            rest(span.dividedBy(5), 1);
+            rest(1);
         }
         return Spread.of(millis.stream().mapToDouble(Long::doubleValue)).text("%.0f") + " ms";
     }
 
-    /** Of the followers in the last JVMs, over three spans. */
-    private String cost(Duration span, int quarters) throws InterruptedException {
+    /** Of the followers in the last JVMs, over 15 s. */
+    private String cost(int quarters) throws InterruptedException {
         long before = used("nanos", quarters);
-        rest(span, 3);
+        rest(15);
         double nodes = (double) followers * quarters / QUARTERS;
-        double percent = 100.0 * (used("nanos", quarters) - before) / (3 * span.toNanos()) / nodes;
+        double percent = 100.0 * (used("nanos", quarters) - before) / (15 * second.toNanos()) / nodes;
         return String.format(
                 Locale.ROOT,
                 "%.2f %% of a core and %.0f descriptors for each follower",
@@ -137,7 +143,7 @@ final class LargeFleet implements Harness {
                 .sum();
     }
 
-    private static void starve(Duration duration) throws InterruptedException {
+    private void starve(int seconds) throws InterruptedException {
         CompletableFuture<Long> endNanos =
                 new CompletableFuture<>(); // else the first would keep the others from starting
         Runnable hog = () -> {
@@ -146,11 +152,11 @@ final class LargeFleet implements Harness {
             }
         };
         IntStream.range(0, HOGS).forEach(i -> new Thread(hog).start());
-        endNanos.complete(System.nanoTime() + duration.toNanos());
-        rest(duration, 1);
+        endNanos.complete(System.nanoTime() + seconds * second.toNanos());
+        rest(seconds);
     }
 
-    private static void rest(Duration span, int times) throws InterruptedException {
-        TimeUnit.MILLISECONDS.sleep(times * span.toMillis());
+    private void rest(int seconds) throws InterruptedException {
+        TimeUnit.MILLISECONDS.sleep(seconds * second.toMillis());
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs the named harnesses, or {@code all}, and prints one table in Markdown with the machine and its load above it. {@code
+ * Runs the named harnesses, or {@code all} but the large fleets, and prints one table in Markdown with the machine and its load above it. {@code
  * --quick} shows that they work, with figures that mean little.
  *
  * <pre>java -jar benchmarks/target/benchmarks.jar [--quick] all | names as in {@link #harnesses}</pre>
@@ -58,7 +58,8 @@ public final class Main {
         all.put("sealed", new SealedStart(List.of(1_000, 10_000)));
         all.put("nodes", new RealFleet());
         all.put("signatures", new SignedFleet(Integer.getInteger("nodes", 100)));
-        all.put("large", new LargeFleet(Integer.getInteger("followers", 500), Boolean.getBoolean("tls")));
+        all.put("large", new LargeFleet(Integer.getInteger("followers", 500), false));
+        all.put("large-tls", new LargeFleet(Integer.getInteger("followers", 200), true));
         all.put("waits", new HttpWaits(Integer.getInteger("clients", 1_000)));
         all.put("regions", new Regions(6, Duration.ofMillis(80)));
         all.put("floor", new Floor());
@@ -68,7 +69,11 @@ public final class Main {
 
     private static void measure(List<String> names, Scale scale) throws Exception {
         Map<String, Harness> all = harnesses();
-        List<String> chosen = names.equals(List.of("all")) ? List.copyOf(all.keySet()) : names;
+        List<String> chosen = names.equals(List.of("all"))
+                ? all.keySet().stream()
+                        .filter(name -> !name.startsWith("large"))
+                        .toList()
+                : names;
         if (chosen.isEmpty() || !all.keySet().containsAll(chosen)) {
             throw new IllegalArgumentException("expected all, or some of " + all.keySet() + ", were " + names);
         }

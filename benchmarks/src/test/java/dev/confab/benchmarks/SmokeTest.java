@@ -32,7 +32,9 @@ final class SmokeTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void shouldMeasureALargeFleet() throws Exception {
-        assertThat(new LargeFleet(4, false).run(TINY)).hasSize(11).allSatisfy(SmokeTest::hasFigures);
+        assertThat(new LargeFleet(4, false).run(TINY))
+                .hasSize(11)
+                .allSatisfy(row -> assertThat(row.measured()).matches("\\d.*"));
     }
 
     @Test

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Lets internals use members of an API type that programs must not see, as {@code SharedSecrets} does in the JDK: the type registers
  * an accessor in its static initializer, and the internals ask for it here. Thread-safe.
  *
- * @param <A> an interface with a method for each such member
+ * @param <A> a function, or an interface with a method for each such member
  */
 public final class ApiAccess<A> {
 

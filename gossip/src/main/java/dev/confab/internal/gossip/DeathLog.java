@@ -50,8 +50,9 @@ final class DeathLog {
 
     void onTick() {
         if (!failed.isEmpty() && nanoTime.getAsLong() - gatherUntilNanos >= 0) {
-            String returns =
-                    back.isEmpty() ? "they come back by themselves if they live" : "back are " + NameList.of(back);
+            String returns = back.isEmpty()
+                    ? "they come back by themselves if they live"
+                    : "these are back: " + NameList.of(back);
             log.warn("[{}] more nodes stopped answering: {}; {}", self, NameList.of(failed), returns);
             gatherUntilNanos = nanoTime.getAsLong() + GATHER_NANOS;
             failed.clear();

@@ -205,7 +205,7 @@ final class MembershipEndpoint {
         }
         Member sender = new Member(from.node(), from.advertised(), from.incarnation());
         boolean mayAnswerByDatagram = isDatagram
-                || (membership.isShort()
+                || (membership.isOverloaded()
                         && gossipMessenger.transport().state(from.advertised()).isUntried());
         membership
                 .onMessage(sender, message, gossipMessenger.nanoTime())

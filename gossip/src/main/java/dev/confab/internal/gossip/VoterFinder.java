@@ -225,7 +225,7 @@ public final class VoterFinder implements Steppable {
                         && !node.equals(membership.self().id()));
     }
 
-    /** An address that was dialled is dialled again by the transport, so a voter that takes it over later is noticed. */
+    /** The transport redials an address until it closes it as idle; then it is untried again. So a voter that takes it over is noticed. */
     private boolean isUntried(Member peer) {
         return transport.state(peer.address()).isUntried()
                 && transport.connected().voter(peer.id()).isEmpty();

@@ -31,7 +31,7 @@ final class DeathLogTest {
                     .hasSize(2)
                     .last()
                     .asString()
-                    .endsWith("n1, n2, n3, n4, n5 and 494 more; back are n7");
+                    .endsWith("n1, n2, n3, n4, n5 and 494 more; these are back: n7");
         }
     }
 

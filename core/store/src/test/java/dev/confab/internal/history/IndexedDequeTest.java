@@ -21,7 +21,7 @@ class IndexedDequeTest {
             // when
             int action = random.nextInt(5);
             if (action < 2 && !expected.isEmpty()) {
-                assertThat(deque.removeFirst()).isEqualTo(expected.remove(0));
+                assertThat(deque.removeFirst()).isEqualTo(expected.remove(/* index */ 0));
             } else if (action == 2) {
                 deque.addFirst(step);
                 expected.add(0, step);

@@ -91,7 +91,9 @@ final class Pusher {
     }
 
     private List<OutgoingBroadcast> send(ForwardQueue.Batch batch, ForwardTargets share, long nowNanos) {
-        children = share.to().isEmpty() ? children : share.to();
+        if (!share.to().isEmpty()) {
+            children = share.to();
+        }
         if (!share.to().isEmpty() && isOnlyAnnounced(batch)) {
             return List.of(new OutgoingBroadcast(share.to(), new BroadcastMessage.News(batch.lastHead())));
         }

@@ -44,8 +44,8 @@ final class AntiEntropy {
                 : !digest.equals(memberStates.table().digest());
         boolean isNewcomer = digest == null || digest.count() == 1;
         if (isOther && (isNewcomer || at.livedNanos() >= nextSketchNanos) && mayServe(at)) {
-            nextSketchNanos =
-                    at.livedNanos() + (memberStates.overload().patience() - 1) * MembershipOptions.PROBE_INTERVAL_NANOS;
+            nextSketchNanos = at.livedNanos()
+                    + (memberStates.overload().timeoutFactor() - 1) * MembershipOptions.PROBE_INTERVAL_NANOS;
             piggybackBatch.send(from.address(), memberStates.table().sketch());
             if (digest != null && digest.count() == 1) {
                 sendVanished(from, at);

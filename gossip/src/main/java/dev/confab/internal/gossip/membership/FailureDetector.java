@@ -89,13 +89,13 @@ final class FailureDetector {
     }
 
     private void begin(ClockReading at, boolean isWithDigest) {
-        nextRoundNanos = at.livedNanos() + memberStates.health().scaled(MembershipOptions.PROBE_INTERVAL_NANOS);
+        nextRoundNanos = at.livedNanos() + memberStates.health().factor() * MembershipOptions.PROBE_INTERVAL_NANOS;
         current = null;
         Optional<PeerId> target =
                 memberStates.turn().next(() -> memberStates.table().rows().keySet(), memberStates::isLivingPeer);
         target.map(memberStates.table()::get).ifPresent(row -> {
             long patience = Math.max(
-                    memberStates.health().scaled(1), memberStates.overload().patience());
+                    memberStates.health().factor(), memberStates.overload().timeoutFactor());
             long helpAt = at.livedNanos() + patience * options.probeTimeoutNanos();
             long end = at.livedNanos() + patience * MembershipOptions.PROBE_INTERVAL_NANOS;
             current = new Round(row.member().id(), random.nextLong(), at.nowNanos(), helpAt, end);
@@ -103,10 +103,12 @@ final class FailureDetector {
         });
     }
 
+    /** Without a digest: a peer that is slow to answer should not compare tables too. */
     private void askForHelp(Round round) {
         round.hasAskedForHelp = true;
         Optional.ofNullable(memberStates.table().get(round.target))
-                .ifPresent(row -> piggybackBatch.probeByConnection(row.member(), round.number, false));
+                .ifPresent(
+                        row -> piggybackBatch.probeByConnection(row.member(), round.number, /* isWithDigest= */ false));
         List<PeerId> helpers = memberStates
                 .turn()
                 .pick(MembershipOptions.HELPERS, peer -> memberStates.isLivingPeer(peer) && !peer.equals(round.target));
@@ -149,12 +151,8 @@ final class FailureDetector {
             this.endNanos = endNanos;
         }
 
-        private boolean mayNeedHelp() {
-            return !isAnswered && !hasAskedForHelp;
-        }
-
         private boolean isDueForHelp(ClockReading at) {
-            return mayNeedHelp() && at.livedNanos() >= helpAtNanos;
+            return !isAnswered && !hasAskedForHelp && at.livedNanos() >= helpAtNanos;
         }
 
         private boolean isAbout(PeerId peer, long probe) {

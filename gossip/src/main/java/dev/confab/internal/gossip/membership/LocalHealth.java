@@ -22,7 +22,7 @@ final class LocalHealth {
         score = Math.min(SCORE_MAX, score + 1);
     }
 
-    long scaled(long nanos) {
-        return nanos * (score + 1);
+    long factor() {
+        return score + 1L;
     }
 }

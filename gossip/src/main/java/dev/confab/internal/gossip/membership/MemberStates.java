@@ -137,7 +137,7 @@ final class MemberStates {
     void expireSuspicions(ClockReading at) {
         List<Member> over = new ArrayList<>();
         suspicions.forEach((id, suspicion) -> {
-            MemberView row = suspicion.isOver(at.livedNanos(), overload.patience()) ? table.get(id) : null;
+            MemberView row = suspicion.isOver(at.livedNanos(), overload.timeoutFactor()) ? table.get(id) : null;
             if (row != null) {
                 over.add(row.member());
             }

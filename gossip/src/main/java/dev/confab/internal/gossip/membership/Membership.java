@@ -98,8 +98,8 @@ public final class Membership {
     }
 
     /** Whether this node is short of processor time; see {@link Overload}. */
-    public boolean isShort() {
-        return memberStates.overload().isShort();
+    public boolean isOverloaded() {
+        return memberStates.overload().isOverloaded();
     }
 
     /** Call it when it is due, see {@link #nanosUntilDue}. A delay of more than 250 ms counts as no more than that. */
@@ -297,7 +297,7 @@ public final class Membership {
 
     private void tellNews(ClockReading at) {
         if (at.livedNanos() >= nextNewsNanos && !memberStates.news().isEmpty()) {
-            long slowdown = memberStates.overload().slowdown();
+            long slowdown = memberStates.overload().newsIntervalFactor();
             nextNewsNanos = at.livedNanos() + slowdown * MembershipOptions.NEWS_INTERVAL_NANOS;
             memberStates
                     .turn()

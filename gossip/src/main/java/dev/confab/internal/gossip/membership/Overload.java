@@ -5,7 +5,7 @@ package dev.confab.internal.gossip.membership;
  * late. With fixed timeouts, a fleet never recovers from that.
  *
  * <p>There are two signs: this node is stepped late, or a member turns out to be alive after an accusation. A crash causes neither.
- * Each sign lasts for {@link #SIGN_NANOS}, one after the other, and a factor is the number of those that still last. So a single pause
+ * Each sign extends the overload by 2 s, up to 32 s. A factor is the remaining time divided by 2 s, from 1 to 8, so a single pause
  * changes nothing. Confined to the node loop.
  */
 final class Overload {
@@ -38,17 +38,17 @@ final class Overload {
     }
 
     /** Whether this node itself is short of processor time. */
-    boolean isShort() {
-        return slowdown() > 1;
+    boolean isOverloaded() {
+        return newsIntervalFactor() > 1;
     }
 
     /** How many times less often this node passes on news; by its own late steps. */
-    long slowdown() {
+    long newsIntervalFactor() {
         return factor(lateUntilNanos);
     }
 
     /** How many times longer this node waits for an answer, and for a suspect; by both signs. */
-    long patience() {
+    long timeoutFactor() {
         return factor(patientUntilNanos);
     }
 

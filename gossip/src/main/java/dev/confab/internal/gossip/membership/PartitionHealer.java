@@ -28,7 +28,7 @@ final class PartitionHealer {
     /** How many are probed at once by a node that knows nobody. */
     private static final int AT_ONCE_MAX = Seed.SEEDS_MAX;
 
-    /** About how many nodes look for one dead member in each interval. All of a large fleet would keep a slow one from recovering. */
+    /** About how many nodes probe one dead member in each interval. If all did, they would overload a member that is only slow. */
     private static final int SEEKERS = 10;
 
     private final MemberStates memberStates;
@@ -114,7 +114,8 @@ final class PartitionHealer {
         if (choice < unheard.size()) {
             ask(unheard.get(choice), nowNanos);
         } else if (choices > 0 && random.nextInt(memberStates.table().living()) < SEEKERS * dead.size()) {
-            piggybackBatch.probeByConnection(dead.get(choice - unheard.size()), random.nextLong(), true);
+            piggybackBatch.probeByConnection(
+                    dead.get(choice - unheard.size()), random.nextLong(), /* isWithDigest= */ true);
         }
     }
 

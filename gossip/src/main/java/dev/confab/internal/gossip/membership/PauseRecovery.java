@@ -38,7 +38,9 @@ final class PauseRecovery {
 
     /** Stops if the pause was part of a shortage, which more probes would make worse. */
     void onTick(ClockReading at) {
-        left = memberStates.overload().isShort() ? 0 : left;
+        if (memberStates.overload().isOverloaded()) {
+            left = 0;
+        }
         if (left > 0 && at.livedNanos() >= nextNanos) {
             left--;
             nextNanos = at.livedNanos() + MembershipOptions.NEWS_INTERVAL_NANOS;

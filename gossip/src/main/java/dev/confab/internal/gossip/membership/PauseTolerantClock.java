@@ -24,7 +24,7 @@ final class PauseTolerantClock {
     private static final long LATE_MAX_NANOS = 500_000_000L;
 
     /** A CPU limit alone stops a process for less than this: its period is 100 ms. */
-    private static final long LATE_NANOS = 150_000_000L;
+    private static final long OVERLOAD_DELAY_NANOS = 150_000_000L;
 
     private boolean isStarted;
     private boolean hasPaused;
@@ -43,7 +43,7 @@ final class PauseTolerantClock {
         isStarted = true;
         lastNanos = nowNanos;
         hasPaused |= step >= PAUSE_NANOS && step - plannedSleepNanos >= LATE_MAX_NANOS;
-        wasLate = step - Math.max(0, plannedSleepNanos) >= LATE_NANOS;
+        wasLate = step - Math.max(0, plannedSleepNanos) >= OVERLOAD_DELAY_NANOS;
         plannedSleepNanos = 0;
         livedNanos += Math.min(Math.max(0, step), isRested ? REST_MAX_NANOS + STEP_MAX_NANOS : STEP_MAX_NANOS);
         return livedNanos;

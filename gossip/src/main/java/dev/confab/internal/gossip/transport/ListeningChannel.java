@@ -34,8 +34,8 @@ public final class ListeningChannel extends NioServerSocketChannel {
                     var unused = eventLoop().schedule(resume, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
                     config().setAutoRead(false);
                 }
-                if (failure instanceof IOException
-                        && Shortage.of(failure) == null) { // the system's text may be translated
+                // A shortage is known by its English text, so any other IOException may be one in another language.
+                if (failure instanceof IOException && Shortage.of(failure) == null) {
                     String line = "cannot accept connections at {}: {}; check the limit of open files (ulimit -n){}";
                     warnings.say(count ->
                             LOG.warn(line, localAddress(), failure.getMessage(), RateLimitedLog.suffix(count)));

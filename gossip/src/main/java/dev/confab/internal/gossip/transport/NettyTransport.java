@@ -378,12 +378,14 @@ public final class NettyTransport implements Transport {
     @Override
     public void closeIdle(Set<Address> kept) {
         onLoop(() -> outbounds.forEach((to, connection) -> {
-            if (!kept.contains(to)
-                    && !lastVoterBySubject.containsValue(to)
-                    && outbounds.computeIfPresent(to, (any, known) -> known.takeUse() ? known : null) == null) {
+            if (!kept.contains(to) && !lastVoterBySubject.containsValue(to) && removeIfIdle(to)) {
                 connection.shared().retire("the connection to " + to + " was idle");
             }
         }));
+    }
+
+    private boolean removeIfIdle(Address to) {
+        return outbounds.computeIfPresent(to, (any, known) -> known.checkAndResetUsed() ? known : null) == null;
     }
 
     private void retire(Address to, PeerConnections connection) {

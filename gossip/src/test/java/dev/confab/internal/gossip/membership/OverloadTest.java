@@ -25,7 +25,7 @@ final class OverloadTest {
         node.sleep(10);
         IntStream.range(0, 100).forEach(step -> node.sleep(0.14));
 
-        assertThat(node.membership.isShort()).isFalse();
+        assertThat(node.membership.isOverloaded()).isFalse();
     }
 
     @Test
@@ -33,9 +33,9 @@ final class OverloadTest {
         starve();
 
         node.live(25);
-        assertThat(node.membership.isShort()).isTrue();
+        assertThat(node.membership.isOverloaded()).isTrue();
         node.live(6);
-        assertThat(node.membership.isShort()).isFalse();
+        assertThat(node.membership.isOverloaded()).isFalse();
     }
 
     @Test

@@ -3,7 +3,10 @@ package dev.confab.internal.gossip.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.fixtures.SeededTest;
+import dev.confab.internal.gossip.membership.MembershipCodec;
+import dev.confab.internal.gossip.membership.MembershipMessage;
 import java.time.Duration;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -17,6 +20,9 @@ final class OverloadSimulationTest {
 
     /** 400 nodes on two cores. An idle node needs an eighth of that. */
     private static final double USUAL_SHARE = 0.005;
+
+    /** Children, a parent, lazy links, voters, and the dead that were looked for lately. */
+    private static final int CONNECTIONS_MAX = 10 + 1 + 3 + 3 + 4;
 
     private static final int ENTRY_BYTES = 200;
     private static final Conditions CONDITIONS = Conditions.latency(Duration.ofMillis(1), Duration.ofMillis(5));
@@ -72,6 +78,31 @@ final class OverloadSimulationTest {
                 .as("only for pulls after a probe that overtook the push")
                 .isLessThan(15);
         assertThat(fleet.connections().getAverage()).isLessThan(12);
+        assertThat(fleet.connections().getMax()).isLessThanOrEqualTo(CONNECTIONS_MAX);
+    }
+
+    @Test
+    void shouldCloseTheConnectionsOfASurvey() {
+        WholeFleet fleet = settled(60, 1);
+        byte[] question = MembershipCodec.encode(new MembershipMessage.Updates(List.of()));
+        IntStream.range(0, 59)
+                .forEach(node -> fleet.transport(59)
+                        .send(WholeNode.addressOf(node), "gossip.membership", question)
+                        .join());
+
+        fleet.run(42 * Network.SECOND);
+
+        assertThat(fleet.transport(59).connections()).isLessThanOrEqualTo(CONNECTIONS_MAX);
+    }
+
+    @Test
+    void shouldKeepAllConnectionsWithoutDatagrams() {
+        WholeFleet fleet = new WholeFleet(60, CONDITIONS, 1);
+        IntStream.range(0, 60).forEach(node -> fleet.transport(node).hasDatagrams = false);
+
+        fleet.run(150 * Network.SECOND);
+
+        assertThat(fleet.connections().getMin()).isEqualTo(59);
     }
 
     private static void calmDown(int size, double starved, double share, long seed) {

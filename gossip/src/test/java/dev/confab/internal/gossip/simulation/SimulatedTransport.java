@@ -21,6 +21,7 @@ class SimulatedTransport implements Transport {
     private final Post post;
     private final Map<String, MessageHandler> handlers = new HashMap<>();
     private final Map<Address, Boolean> isUsedByAddress = new HashMap<>();
+    boolean hasDatagrams = true;
 
     /** A message on its way; the first of a connection brings its handshake. */
     record Message(Hello from, String subject, byte[] payload, boolean isDatagram, boolean isFirst) {}
@@ -62,8 +63,10 @@ class SimulatedTransport implements Transport {
 
     @Override
     public boolean sendDatagram(Address to, String subject, byte[] payload) {
-        post.send(to, new Message(self, subject, payload, true, false));
-        return true;
+        if (hasDatagrams) {
+            post.send(to, new Message(self, subject, payload, true, false));
+        }
+        return hasDatagrams;
     }
 
     @Override

@@ -118,6 +118,10 @@ public final class WholeFleet implements Population {
                 .summaryStatistics();
     }
 
+    SimulatedTransport transport(int node) {
+        return nodes.get(node).transport;
+    }
+
     Processor processor(int node) {
         return nodes.get(node).processor;
     }

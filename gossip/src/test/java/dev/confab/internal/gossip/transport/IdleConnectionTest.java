@@ -47,7 +47,7 @@ final class IdleConnectionTest {
     }
 
     @Test
-    void shouldKeepThoseOfRaftToTheLastVoterAndThoseThatAreNamed() throws Exception {
+    void shouldKeepConnectionsOfRaftToTheLastVoterAndToNamedAddresses() throws Exception {
         Transport formerLeader = start("former");
         Transport leader = start("leader");
         Transport named = start("named");
@@ -58,7 +58,7 @@ final class IdleConnectionTest {
 
         node.closeIdle(Set.of(named.advertised()));
         node.closeIdle(Set.of(named.advertised()));
-        closeIdle(0);
+        awaitTransportThread();
 
         assertThat(started).filteredOn(this::isOpen).containsExactly(node, peer, leader, named);
     }
@@ -101,11 +101,14 @@ final class IdleConnectionTest {
         await().until(() -> received.get() == 300);
     }
 
-    /** Returns when the transport's thread has done it. */
     private void closeIdle(int times) throws Exception {
         for (int i = 0; i < times; i++) {
             node.closeIdle(Set.of());
         }
+        awaitTransportThread();
+    }
+
+    private void awaitTransportThread() throws Exception {
         ask(node, node, "echo");
     }
 
