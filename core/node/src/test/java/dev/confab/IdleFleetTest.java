@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.gossip.PeerChange;
 import dev.confab.gossip.transport.ClusterSecret;
+import dev.confab.gossip.transport.Tls;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.transport.ConnectionState;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.node.NodeAccess;
 import dev.confab.runtime.PeerEvent;
+import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestCluster;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
@@ -22,9 +24,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A fleet with a secret, after its nodes have closed their idle connections. */
+/** A fleet with a secret and named voters, after its nodes have closed their idle connections. */
 @Tag("system")
 final class IdleFleetTest {
+
+    private static final String FOLLOWER = "orders.acme.example";
 
     /** More than a leader pushes to directly. */
     private static final int FOLLOWERS = 14;
@@ -38,12 +42,12 @@ final class IdleFleetTest {
     @Test
     void shouldRefuseATakenNameAndReachAllAfterIdleConnectionsWereClosed() throws ReflectiveOperationException {
         try (TestCluster cluster = TestCluster.of(home, 1)
-                .tuned(options -> options.secret(ClusterSecret.of(new byte[32])))
+                .tuned(options -> options.tls(tls(TestAuthority.VOTER)).secret(ClusterSecret.of(new byte[32])))
                 .startAll()) {
             // given
             Confab voter = cluster.node(0);
             List<Confab> followers = IntStream.range(0, FOLLOWERS)
-                    .mapToObj(number -> cluster.join("follower-" + number))
+                    .mapToObj(number -> cluster.join("follower-" + number, FOLLOWER))
                     .toList();
             List<Confab> fleet = cluster.nodes();
             List<PeerEvent> events = new CopyOnWriteArrayList<>();
@@ -51,7 +55,7 @@ final class IdleFleetTest {
             Status idle = awaitIdleClose(voter, followers).status();
 
             // when
-            Confab twin = cluster.launch(idle.node());
+            Confab twin = cluster.launch(idle.node(), options -> options.tls(tls(FOLLOWER)));
 
             // then
             await().atMost(PATIENCE)
@@ -85,6 +89,10 @@ final class IdleFleetTest {
         return nodes.stream()
                 .filter(node -> transport.state(Address.parse(node.status().address())) == ConnectionState.DISCONNECTED)
                 .toList();
+    }
+
+    private static Tls tls(String certificate) {
+        return TestAuthority.tls(certificate).voters(TestAuthority.VOTER);
     }
 
     /** No API shows the connections of a node. */

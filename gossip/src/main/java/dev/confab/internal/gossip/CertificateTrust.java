@@ -100,6 +100,7 @@ final class CertificateTrust implements VoterTrust {
         return membership
                 .addressOf(peer)
                 .flatMap(transport::peerAt)
+                .or(() -> transport.connected().named(peer)) // the connection to it may have been idle
                 .map(Hello::wantsSignatures)
                 .orElse(false);
     }

@@ -48,6 +48,10 @@ record VoterProtection(Transport transport, LongSupplier wallMillis) {
         return !transport.voters().isSet()
                 || transport
                         .peerAt(holder)
+                        .or(() -> transport
+                                .connected()
+                                .named(hello.node())
+                                .filter(peer -> peer.advertised().equals(holder)))
                         .filter(peer -> peer.node().equals(hello.node()))
                         .filter(peer -> transport.voters().believes(peer)
                                 || peer.certificate().equals(hello.certificate()))

@@ -61,6 +61,20 @@ final class VoterProtectionTest {
     }
 
     @Test
+    void shouldSignForAPeerThatOnlyKeepsItsOwnConnection() {
+        Hello believer = new Hello(
+                "shop", member.node(), member.advertised(), 5, PeerIdentity.NONE, SupportedRules.FIRST, true, "orders");
+        node.dial(node.peer("self", VOTER).advertised());
+        node.connected.onOpened(believer);
+        node.gossip(believer, record(believer));
+
+        CertificateTrust trust =
+                new CertificateTrust(node.messenger.transport(), node.membership, node.finder, null, Runnable::run);
+
+        assertThat(trust.wantsSignatures(believer.node())).isTrue();
+    }
+
+    @Test
     void shouldRaiseTheLimitOfIncarnationsWithTheClock() {
         AtomicLong millis = new AtomicLong();
         VoterProtection protection = new VoterProtection(node.messenger.transport(), millis::get);

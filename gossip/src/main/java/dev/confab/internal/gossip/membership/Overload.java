@@ -4,7 +4,7 @@ package dev.confab.internal.gossip.membership;
  * Notices a shortage of processor time. In one, answers come late and cause suspicions, whose news and connections make more answers
  * late. With fixed timeouts, a fleet never recovers from that.
  *
- * <p>There are two signs: this node is stepped late, or a member turns out to be alive after an accusation. A crash causes neither.
+ * <p>There are two signs: this node is stepped late, or, soon after that, an accused member turns out to be alive.
  * Each sign extends the overload by 2 s, up to 32 s. A factor is the remaining time divided by 2 s, from 1 to 8, so a single pause
  * changes nothing. Confined to the node loop.
  */

@@ -379,7 +379,7 @@ public final class NettyTransport implements Transport {
     public void closeIdle(Set<Address> kept) {
         onLoop(() -> outbounds.forEach((to, connection) -> {
             if (!kept.contains(to) && !lastVoterBySubject.containsValue(to) && removeIfIdle(to)) {
-                connection.shared().retire("the connection to " + to + " was idle");
+                connection.shared().retireIdle();
             }
         }));
     }

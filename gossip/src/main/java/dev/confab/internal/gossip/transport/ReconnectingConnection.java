@@ -316,6 +316,11 @@ final class ReconnectingConnection {
         }
     }
 
+    /** Keeps the reason why the attempts have failed, which the status may show. */
+    void retireIdle() {
+        retire(state == ConnectionState.RECONNECTING ? lastReason : "the connection to " + to + " was idle");
+    }
+
     /** Ends the connection and all attempts; nothing revives this object. */
     void retire(String reason) {
         isRetired = true;

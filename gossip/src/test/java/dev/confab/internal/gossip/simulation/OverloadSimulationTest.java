@@ -37,10 +37,12 @@ final class OverloadSimulationTest {
         calmDown(100, starved, 0.0002 + 0.0004 * random.nextDouble(), seed);
     }
 
-    /** Takes too long for each build: {@code mvn -Psoak -pl gossip test -Dtest=OverloadSimulationTest}. */
     @Test
     @Tag("soak")
     void shouldCalmDownWithTwoThousandNodes() {
+        assertThat(Runtime.getRuntime().maxMemory())
+                .as("the heap; add -Dconfab.tests.jvm=-Xmx6g")
+                .isGreaterThan(4L << 30);
         calmDown(2_000, 1, 0.0004, 1);
     }
 

@@ -80,9 +80,16 @@ final class IdleConnectionTest {
         ask(node, peer, "echo");
         peer.close();
         await().until(() -> node.state(peer.advertised()) == ConnectionState.RECONNECTING);
+        List<String> reasons = new CopyOnWriteArrayList<>();
+        node.onStateChange(event -> reasons.add(event.reason()));
 
         closeIdle(2);
 
+        assertThat(reasons)
+                .as("the status shows why a seed is silent")
+                .singleElement()
+                .asString()
+                .doesNotContain("idle");
         assertThat(node.state(peer.advertised())).isEqualTo(ConnectionState.DISCONNECTED);
     }
 
