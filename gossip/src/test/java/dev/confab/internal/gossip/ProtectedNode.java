@@ -124,6 +124,7 @@ final class ProtectedNode {
 
     private Object transport(String method, Object[] arguments) {
         return switch (method) {
+            case "advertised" -> SELF.address();
             case "voters" -> NAMES;
             case "certificate" -> certificate;
             case "connected" -> connected;
