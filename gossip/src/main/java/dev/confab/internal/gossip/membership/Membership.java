@@ -45,6 +45,9 @@ public final class Membership {
 
     private static final long FORGET_INTERVAL_NANOS = 60_000_000_000L;
 
+    /** For how long a few news, without a suspicion among them, are told at the full rate. */
+    private static final long TRICKLE_NANOS_MAX = 5_000_000_000L;
+
     /** How many peers hear a goodbye at once; they tell it on. */
     private static final int GOODBYES = 8;
 
@@ -60,7 +63,8 @@ public final class Membership {
     private final AntiEntropy antiEntropy;
     private final PartitionHealer partitionHealer;
     private final RoundTrips roundTrips = new RoundTrips();
-    private long nextNewsNanos;
+    private long lastNewsNanos = -MembershipOptions.NEWS_INTERVAL_NANOS;
+    private long trickleSinceNanos;
     private long nextForgetNanos;
     private long lastTickNanos;
 
@@ -92,9 +96,9 @@ public final class Membership {
         return memberStates.table().rows();
     }
 
-    /** The measured round trip to the farther peers; zero in the first seconds. */
+    /** The measured round trip to the farther peers; zero in the first seconds. Longer in an overload, so that fewer pulls are repeated. */
     public long roundTripNanos() {
-        return roundTrips.nanos();
+        return Math.max(roundTrips.nanos(), memberStates.overload().roundTripNanos());
     }
 
     /** Whether this node is short of processor time; see {@link Overload}. */
@@ -129,9 +133,9 @@ public final class Membership {
         if (hasLeft()) {
             return Long.MAX_VALUE;
         }
-        long news = memberStates.news().isEmpty() ? Long.MAX_VALUE : nextNewsNanos;
         long due = Math.min(
-                Math.min(news, pauseRecovery.dueNanos()), Math.min(detector.dueNanos(), partitionHealer.dueNanos()));
+                Math.min(newsDueNanos(), pauseRecovery.dueNanos()),
+                Math.min(detector.dueNanos(), partitionHealer.dueNanos()));
         long latest = Math.min(nextForgetNanos, lastTickNanos + PauseTolerantClock.REST_MAX_NANOS);
         return time.planSleep(Math.min(Math.min(due, latest), indirectProbes.dueNanos()), nowNanos, isResting());
     }
@@ -296,14 +300,25 @@ public final class Membership {
     }
 
     private void tellNews(ClockReading at) {
-        if (at.livedNanos() >= nextNewsNanos && !memberStates.news().isEmpty()) {
-            long slowdown = memberStates.overload().newsIntervalFactor();
-            nextNewsNanos = at.livedNanos() + slowdown * MembershipOptions.NEWS_INTERVAL_NANOS;
+        boolean wasQuiet = at.livedNanos() - lastNewsNanos > 2 * MembershipOptions.PROBE_INTERVAL_NANOS;
+        if (wasQuiet || memberStates.news().hasBacklog() || memberStates.hasSuspects()) {
+            trickleSinceNanos = at.livedNanos();
+        }
+        if (at.livedNanos() >= newsDueNanos()) {
+            lastNewsNanos = at.livedNanos();
             memberStates
                     .turn()
                     .pick(MembershipOptions.NEWS_FANOUT, memberStates::isLivingPeer)
                     .forEach(piggybackBatch::news);
         }
+    }
+
+    /** A deployment's steady joins would keep each node at eight times its idle cost, with nearly empty messages. So they are batched. */
+    private long newsDueNanos() {
+        boolean isBatched = lastTickNanos - trickleSinceNanos > TRICKLE_NANOS_MAX;
+        long interval = isBatched ? MembershipOptions.PROBE_INTERVAL_NANOS : MembershipOptions.NEWS_INTERVAL_NANOS;
+        long slowed = memberStates.overload().newsIntervalFactor() * MembershipOptions.NEWS_INTERVAL_NANOS;
+        return memberStates.news().isEmpty() ? Long.MAX_VALUE : lastNewsNanos + Math.max(interval, slowed);
     }
 
     private void forgetGone(ClockReading at) {

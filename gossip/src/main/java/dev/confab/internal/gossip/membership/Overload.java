@@ -52,6 +52,11 @@ final class Overload {
         return factor(patientUntilNanos);
     }
 
+    /** The round trip to expect at least. Zero for the few late steps of a JVM that starts. */
+    long roundTripNanos() {
+        return Math.max(0, timeoutFactor() - 2) * PauseTolerantClock.STEP_MAX_NANOS;
+    }
+
     private long extend(long untilNanos) {
         return Math.min(Math.max(untilNanos, livedNanos) + SIGN_NANOS, livedNanos + SIGNS_MAX * SIGN_NANOS);
     }

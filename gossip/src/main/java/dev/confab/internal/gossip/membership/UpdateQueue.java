@@ -45,6 +45,11 @@ final class UpdateQueue {
         return items.isEmpty();
     }
 
+    /** Whether there are more news than a few messages hold. */
+    boolean hasBacklog() {
+        return items.size() > LOOKS_MAX;
+    }
+
     /** Returns what fits into that many bytes, and counts it as told; what has been told {@code toldMax} times is dropped. */
     List<Update> take(int bytesMax, int toldMax) {
         List<Item> taken = new ArrayList<>();

@@ -50,6 +50,15 @@ final class OverloadTest {
     }
 
     @Test
+    void shouldExpectLongRoundTripsOnlyDuringAShortage() {
+        starve();
+        assertThat(node.membership.roundTripNanos()).isGreaterThan(1_000_000_000L);
+
+        node.live(60);
+        assertThat(node.membership.roundTripNanos()).isZero();
+    }
+
+    @Test
     void shouldPassOnNewsLessOften() {
         starve();
 
@@ -59,6 +68,23 @@ final class OverloadTest {
         }
 
         assertThat(node.sent(Updates.class, any -> true)).hasSizeBetween(1, 2 * MembershipOptions.NEWS_FANOUT);
+    }
+
+    @Test
+    void shouldBatchASteadyTrickleOfNewsButNoSuspicion() {
+        for (int i = 0; i < 100; i++) {
+            if (i == 50) {
+                node.sent.clear();
+            }
+            node.tell("b", Update.of(member("c", ++incarnation)));
+            node.live(0.2);
+        }
+        assertThat(node.sent(Updates.class, any -> true)).hasSizeBetween(10, 10 * MembershipOptions.NEWS_FANOUT);
+        node.sent.clear();
+
+        suspectFor(0.2);
+
+        assertThat(node.sent(Updates.class, any -> true)).isNotEmpty();
     }
 
     @Test
