@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
@@ -25,6 +26,7 @@ final class FleetProcess {
     private final Path home;
     private final List<String> seeds;
     private final boolean hasTls;
+    private final List<Confab> nodes = new ArrayList<>();
     private final Map<String, Heard> heardByNode = new ConcurrentHashMap<>();
 
     FleetProcess(String... arguments) {
@@ -45,14 +47,18 @@ final class FleetProcess {
     private long answer(String question, String argument) throws InterruptedException {
         UnixOperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(UnixOperatingSystemMXBean.class);
         return switch (question) {
-            case "start" -> start(Integer.parseInt(argument)).head().revision();
+            case "start" -> start(Integer.parseInt(argument)).peers().size();
+            case "await" -> {
+                nodes.forEach(node -> node.awaitReady(PATIENCE));
+                yield nodes.size();
+            }
             case "heard" -> awaitHeard(argument);
             case "used" -> argument.equals("nanos") ? system.getProcessCpuTime() : system.getOpenFileDescriptorCount();
-            default -> throw new IllegalArgumentException("expected start, heard or used, found " + question);
+            default -> throw new IllegalArgumentException("expected start, await, heard or used, found " + question);
         };
     }
 
-    /** The first numbers are the seeds, which vote. Returns when a follower is ready; a voter waits for the others. */
+    /** The first numbers are the seeds, which vote. */
     Confab start(int number) {
         String name = "node-" + number;
         boolean isVoter = number < seeds.size();
@@ -69,7 +75,8 @@ final class FleetProcess {
         node.map(LocalCluster.NAMESPACE)
                 .setting("key", String.class, "")
                 .onChange((before, now) -> heardByNode.put(name, new Heard(now, System.currentTimeMillis())));
-        return isVoter ? node : node.awaitReady(PATIENCE);
+        nodes.add(node);
+        return node;
     }
 
     /** Returns when the last listener got that value. */

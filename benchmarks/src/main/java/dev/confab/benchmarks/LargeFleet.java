@@ -13,14 +13,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
- * Hundreds of real nodes with a secret, through puts, a shortage of processor time and kills. Each voter has a JVM, the followers share
- * four, and one more follower in this JVM writes. Linux only.
+ * Hundreds of real nodes with a secret, through puts, a shortage of processor time and kills. Each voter has a JVM, a quarter of the
+ * followers share one and the others another, and one more follower in this JVM writes. Linux only.
  */
 final class LargeFleet implements Harness {
 
     private static final int VOTERS = 3;
-    private static final int QUARTERS = 4;
-    private static final int WARM_UP_PUTS = 40;
+    private static final int JOINING_AT_ONCE = 12;
+
+    /** As in a small container. G1's threads would wait for the processors, with all nodes of the JVM stopped. */
+    private static final List<String> JVM_OPTIONS = List.of("-XX:+UseSerialGC", "-Xms2g");
+
+    private static final int WARM_UP_PUTS = 25;
     private static final int HOGS = 300;
 
     private final int followers;
@@ -39,22 +43,20 @@ final class LargeFleet implements Harness {
     }
 
     @Override
+    @SuppressWarnings("try") // ending is only there to be closed
     public List<Row> run(Scale scale) throws Exception {
         second = scale.span().dividedBy(Scale.FULL.span().toSeconds());
         Path home = Directories.temporary();
         String[] arguments = {home.toString(), String.join(",", Ports.freeAddresses(VOTERS)), String.valueOf(hasTls)};
-        try (SelfSigned certificates = new SelfSigned(home)) {
+        try (SelfSigned certificates = new SelfSigned(home);
+                AutoCloseable ending = () -> processes.forEach(Child::close)) {
             certificates.add("node", "-keyalg EC -groupname secp256r1");
-            try {
-                IntStream.range(0, VOTERS + QUARTERS)
-                        .forEach(i -> processes.add(Child.start(FleetProcess.class, arguments)));
-                IntStream.range(0, VOTERS).forEach(i -> processes.get(i).ask("start " + i));
-                try (Confab writer = new FleetProcess(arguments).start(VOTERS)) {
-                    writer.listenToPeers(event -> deaths.addAndGet(event.change() == PeerChange.FAILED ? 1 : 0));
-                    measure(writer);
-                }
-            } finally {
-                processes.forEach(Child::close);
+            IntStream.range(0, VOTERS + 2)
+                    .forEach(i -> processes.add(Child.start(JVM_OPTIONS, FleetProcess.class, arguments)));
+            IntStream.range(0, VOTERS).forEach(i -> processes.get(i).ask("start " + i));
+            try (Confab writer = new FleetProcess(arguments).start(VOTERS).awaitReady(FleetProcess.PATIENCE)) {
+                writer.listenToPeers(event -> deaths.addAndGet(event.change() == PeerChange.FAILED ? 1 : 0));
+                measure(writer);
             }
         }
         return rows;
@@ -62,11 +64,13 @@ final class LargeFleet implements Harness {
 
     private void measure(Confab writer) throws InterruptedException {
         long begin = System.currentTimeMillis();
-        IntStream.range(0, followers)
-                .forEach(i -> processes.get(VOTERS + i % QUARTERS).ask("start " + (VOTERS + 1 + i)));
-        add(
-                followers + " followers" + (hasTls ? " with TLS" : "") + " join one by one",
-                (System.currentTimeMillis() - begin) / 1000 + " s");
+        for (int i = 0; i < followers; i++) {
+            processes.get(i % 4 == 3 ? VOTERS + 1 : VOTERS).ask("start " + (VOTERS + 1 + i));
+            if (i % JOINING_AT_ONCE == 0 || i == followers - 1) {
+                processes.subList(VOTERS, VOTERS + 2).forEach(each -> each.ask("await ready"));
+            }
+        }
+        add(followers + " followers join", (System.currentTimeMillis() - begin) / 1000 + " s");
         rest(40);
         add("the first put, to the last listener", put(writer) + " ms");
         puts(writer, WARM_UP_PUTS);
@@ -79,11 +83,11 @@ final class LargeFleet implements Harness {
         }
         add("`awaitApplied` for all", System.currentTimeMillis() - begin + " ms");
         rest(50);
-        add("at rest", cost(QUARTERS));
+        add("at rest", cost(2, followers));
 
         starve(30);
         rest(105);
-        add("two minutes after " + HOGS + " threads took the processors for 30 s", cost(QUARTERS));
+        add("two minutes after " + HOGS + " threads took the processors for 30 s", cost(2, followers));
         add("a put then", puts(writer, 9));
 
         processes
@@ -94,7 +98,7 @@ final class LargeFleet implements Harness {
         processes.remove(processes.size() - 1).close();
         add("a put right after `kill -9` of a quarter", put(writer) + " ms");
         rest(105);
-        add("two minutes later", cost(QUARTERS - 1));
+        add("two minutes later", cost(1, followers - followers / 4));
         add("a put then", puts(writer, 9));
     }
 
@@ -119,26 +123,26 @@ final class LargeFleet implements Harness {
         for (int i = 0; i < count; i++) {
             millis.add(put(writer));
             rest(1);
+            TimeUnit.MILLISECONDS.sleep(millis.get(i)); // so that slow puts do not keep the machine full
         }
         return Spread.of(millis.stream().mapToDouble(Long::doubleValue)).text("%.0f") + " ms";
     }
 
     /** Of the followers in the last JVMs, over 15 s. */
-    private String cost(int quarters) throws InterruptedException {
-        long before = used("nanos", quarters);
+    private String cost(int jvms, double nodes) throws InterruptedException {
+        long before = used("nanos", jvms);
         rest(15);
-        double nodes = (double) followers * quarters / QUARTERS;
-        double percent = 100.0 * (used("nanos", quarters) - before) / (15 * second.toNanos()) / nodes;
+        double percent = 100.0 * (used("nanos", jvms) - before) / (15 * second.toNanos()) / nodes;
         return String.format(
                 Locale.ROOT,
                 "%.2f %% of a core and %.0f descriptors for each follower",
                 percent,
-                used("descriptors", quarters) / nodes);
+                used("descriptors", jvms) / nodes);
     }
 
-    private long used(String what, int quarters) {
+    private long used(String what, int jvms) {
         return processes.stream()
-                .skip(processes.size() - (long) quarters)
+                .skip(processes.size() - (long) jvms)
                 .mapToLong(each -> Long.parseLong(each.ask("used " + what)))
                 .sum();
     }
