@@ -224,7 +224,8 @@ final class MembershipEndpoint {
     private boolean sendDatagram(OutgoingMessage<MembershipMessage> out, byte[] payload) {
         long now = gossipMessenger.nanoTime();
         boolean isSent = datagrams.maySend(now) && gossipMessenger.sendDatagram(out.to(), PROBES, payload);
-        if (isSent && out.message() instanceof MembershipMessage.Probe) {
+        boolean expectsSilence = datagrams.isWorking() && membership.isOverloaded();
+        if (isSent && !expectsSilence && out.message() instanceof MembershipMessage.Probe) {
             datagrams.probed(now);
         }
         return isSent;

@@ -23,9 +23,12 @@ final class AntiEntropy {
     /** To how many members a table's word of their death is passed on, per table message; the next exchange has the others. */
     static final int WORDS_MAX = 64;
 
+    /** The pause between two comparisons while tables differ anyway, by a few news that are on their way. */
+    static final long NEWS_PAUSE_NANOS = 30_000_000_000L;
+
     private final MemberStates memberStates;
     private final PiggybackBatch piggybackBatch;
-    private long nextSketchNanos;
+    private long lastSketchNanos = -NEWS_PAUSE_NANOS;
     private long windowEndNanos;
     private int sentInWindow;
 
@@ -34,23 +37,26 @@ final class AntiEntropy {
         this.piggybackBatch = piggybackBatch;
     }
 
-    /**
-     * Compares the tables where the probe says how the other's is, or where its sender is unknown here. In an
-     * overload all tables differ and each comparison opens two connections, so only newcomers get one at once.
-     */
+    /** Compares the tables where the probe says how the other's is, or where its sender is unknown here. */
     void onProbe(Member from, @Nullable TableDigest digest, ClockReading at) {
         boolean isOther = digest == null
                 ? memberStates.table().get(from.id()) == null
                 : !digest.equals(memberStates.table().digest());
         boolean isNewcomer = digest == null || digest.count() == 1;
-        if (isOther && (isNewcomer || at.livedNanos() >= nextSketchNanos) && mayServe(at)) {
-            nextSketchNanos = at.livedNanos()
-                    + (memberStates.overload().timeoutFactor() - 1) * MembershipOptions.PROBE_INTERVAL_NANOS;
+        if (isOther && (isNewcomer || at.livedNanos() - lastSketchNanos >= pauseNanos()) && mayServe(at)) {
+            lastSketchNanos = at.livedNanos();
             piggybackBatch.send(from.address(), memberStates.table().sketch());
             if (digest != null && digest.count() == 1) {
                 sendVanished(from, at);
             }
         }
+    }
+
+    /** Each comparison opens two connections. With TLS, those of a deployment or an overload would fill the processors. */
+    private long pauseNanos() {
+        return memberStates.news().isEmpty() || memberStates.news().hasBacklog()
+                ? (memberStates.overload().timeoutFactor() - 1) * MembershipOptions.PROBE_INTERVAL_NANOS
+                : NEWS_PAUSE_NANOS;
     }
 
     /** No digest covers the dead, so a newcomer would not learn that nodes are cut off. */

@@ -98,6 +98,17 @@ final class OverloadTest {
     }
 
     @Test
+    void shouldCompareTablesRarelyWhileAFewNewsAreOnTheirWay() {
+        for (int second = 0; second < 60; second++) {
+            node.tell("b", Update.of(member("c", ++incarnation)));
+            probeWithTableOf(4);
+            node.live(1);
+        }
+
+        assertThat(node.sent(Sketch.class, any -> true)).hasSize(2);
+    }
+
+    @Test
     void shouldWaitLongerForASuspectWhileAccusationsTurnOutWrong() {
         starve();
         hearWrongAccusationsFor(45);
