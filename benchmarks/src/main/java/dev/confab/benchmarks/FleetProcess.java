@@ -69,6 +69,7 @@ final class FleetProcess {
                         .node(name)
                         .seeds(seeds)
                         .listen(Ports.freeAddress());
+        options.writeDeadline(PATIENCE);
         options.secret(ClusterSecret.of(("the secret of the fleet in " + home).getBytes(StandardCharsets.UTF_8)));
         Confab node = Confab.start((hasTls ? options.tls(SelfSigned.tls(home, "node")) : options).build());
         heardByNode.put(name, new Heard("", 0));

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 final class LargeFleet implements Harness {
 
     private static final int VOTERS = 3;
-    private static final int JOINING_AT_ONCE = 12;
+    private static final int JOINING_AT_ONCE = 4;
 
     /** As in a small container. G1's threads would wait for the processors, with all nodes of the JVM stopped. */
     private static final List<String> JVM_OPTIONS = List.of("-XX:+UseSerialGC", "-Xms2g");
