@@ -95,6 +95,11 @@ final class MembershipEvents implements MembershipHost {
     }
 
     @Override
+    public long transportDelayNanos() {
+        return transport.delayNanos();
+    }
+
+    @Override
     public boolean isCredible(Member record) {
         return protection.isCredible(record);
     }

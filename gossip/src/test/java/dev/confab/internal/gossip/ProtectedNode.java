@@ -125,6 +125,7 @@ final class ProtectedNode {
     private Object transport(String method, Object[] arguments) {
         return switch (method) {
             case "advertised" -> SELF.address();
+            case "delayNanos" -> 0L;
             case "voters" -> NAMES;
             case "certificate" -> certificate;
             case "connected" -> connected;

@@ -225,7 +225,7 @@ public final class Membership {
 
     private ClockReading moment(long nowNanos) {
         ClockReading at = new ClockReading(nowNanos, time.at(nowNanos, isResting()));
-        memberStates.overload().onStep(at.livedNanos(), time.wasLate());
+        memberStates.overload().onStep(at.livedNanos(), Math.max(time.delayNanos(), host.transportDelayNanos()));
         return at;
     }
 

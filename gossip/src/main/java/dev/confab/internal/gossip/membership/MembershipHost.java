@@ -33,6 +33,9 @@ public interface MembershipHost {
     /** Whether a slow transfer from or to that member makes progress. A probe or its answer may be waiting behind it. */
     boolean isTransferring(Member member);
 
+    /** For how long the thread that sends and receives is behind. */
+    long transportDelayNanos();
+
     /** Whether that record is heard at all. */
     boolean isCredible(Member record);
 

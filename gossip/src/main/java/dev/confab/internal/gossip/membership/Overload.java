@@ -4,7 +4,7 @@ package dev.confab.internal.gossip.membership;
  * Notices a shortage of processor time. In one, answers come late and cause suspicions, whose news and connections make more answers
  * late. With fixed timeouts, a fleet never recovers from that.
  *
- * <p>There are two signs: this node is stepped late, or, soon after that, an accused member turns out to be alive.
+ * <p>There are two signs: this node's loop or transport is late, or, soon after that, an accused member turns out to be alive.
  * Each sign extends the overload by 2 s, up to 32 s. A factor is the remaining time divided by 2 s, from 1 to 8, so a single pause
  * changes nothing. Confined to the node loop.
  */
@@ -19,13 +19,18 @@ final class Overload {
     /** For how long after its own late steps a node counts wrong accusations. Other nodes notice a crash as quickly as ever. */
     static final long AFTERMATH_NANOS = 60_000_000_000L;
 
+    /** A CPU limit alone delays a thread for less than this: its period is 100 ms. */
+    private static final long LATE_NANOS = 150_000_000L;
+
     private long livedNanos;
+    private long nextSignNanos;
     private long lateUntilNanos = -AFTERMATH_NANOS;
     private long patientUntilNanos;
 
-    void onStep(long livedNanos, boolean isLate) {
+    void onStep(long livedNanos, long delayNanos) {
         this.livedNanos = livedNanos;
-        if (isLate) {
+        if (delayNanos >= LATE_NANOS && livedNanos >= nextSignNanos) {
+            nextSignNanos = livedNanos + LATE_NANOS; // both threads report the same pause
             lateUntilNanos = extend(lateUntilNanos);
             patientUntilNanos = extend(patientUntilNanos);
         }

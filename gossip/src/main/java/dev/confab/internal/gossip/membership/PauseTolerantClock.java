@@ -23,12 +23,9 @@ final class PauseTolerantClock {
     /** A planned sleep that ends this late counts as unplanned. */
     private static final long LATE_MAX_NANOS = 500_000_000L;
 
-    /** A CPU limit alone stops a process for less than this: its period is 100 ms. */
-    private static final long OVERLOAD_DELAY_NANOS = 150_000_000L;
-
     private boolean isStarted;
     private boolean hasPaused;
-    private boolean wasLate;
+    private long delayNanos;
     private long lastNanos;
     private long livedNanos;
     private long plannedSleepNanos;
@@ -43,7 +40,7 @@ final class PauseTolerantClock {
         isStarted = true;
         lastNanos = nowNanos;
         hasPaused |= step >= PAUSE_NANOS && step - plannedSleepNanos >= LATE_MAX_NANOS;
-        wasLate = step - Math.max(0, plannedSleepNanos) >= OVERLOAD_DELAY_NANOS;
+        delayNanos = step - Math.max(0, plannedSleepNanos);
         plannedSleepNanos = 0;
         livedNanos += Math.min(Math.max(0, step), isRested ? REST_MAX_NANOS + STEP_MAX_NANOS : STEP_MAX_NANOS);
         return livedNanos;
@@ -56,9 +53,9 @@ final class PauseTolerantClock {
         return hasPaused ? 0 : plannedSleepNanos - since;
     }
 
-    /** Whether the last step came so late that this node may be short of processor time. */
-    boolean wasLate() {
-        return wasLate;
+    /** How much later than planned the last step came. */
+    long delayNanos() {
+        return delayNanos;
     }
 
     /** Whether this node has stood still since the last call. */

@@ -217,6 +217,12 @@ public final class NettyTransport implements Transport {
     }
 
     @Override
+    public long delayNanos() {
+        return Math.max(
+                0, vitals.busyNanos() - connectionContext.keepAliveTimer().tickNanos());
+    }
+
+    @Override
     public Transfers transfers() {
         return connectionContext.transfers();
     }

@@ -54,6 +54,11 @@ public interface Transport extends AutoCloseable {
         return false;
     }
 
+    /** For how long this transport's thread is behind its timer now, as when handshakes keep it busy. */
+    default long delayNanos() {
+        return 0;
+    }
+
     /** The slow transfers from and to this node. */
     default Transfers transfers() {
         return Transfers.NONE;

@@ -26,6 +26,7 @@ final class MembershipHarness extends QuietHost {
     final Membership membership;
     OptionalLong viewAge = OptionalLong.empty();
     boolean isTransferring;
+    long transportDelayNanos;
     long now = -1_000_000_000L; // as System.nanoTime may be
 
     MembershipHarness(MembershipOptions options) {
@@ -152,6 +153,11 @@ final class MembershipHarness extends QuietHost {
     @Override
     public void onContested(Member other) {
         events.add("contested " + other);
+    }
+
+    @Override
+    public long transportDelayNanos() {
+        return transportDelayNanos;
     }
 
     @Override

@@ -29,6 +29,20 @@ final class OverloadTest {
     }
 
     @Test
+    void shouldNoticeATransportThatStaysBehind() {
+        node.transportDelayNanos = 10_000_000_000L;
+        node.sleep(10);
+        node.live(0.1);
+        assertThat(node.membership.isOverloaded())
+                .as("one pause of both threads")
+                .isFalse();
+
+        node.live(0.5);
+
+        assertThat(node.membership.isOverloaded()).isTrue();
+    }
+
+    @Test
     void shouldEndAShortageHalfAMinuteAfterTheLastLateStep() {
         starve();
 

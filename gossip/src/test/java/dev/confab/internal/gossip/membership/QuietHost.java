@@ -61,6 +61,11 @@ public abstract class QuietHost implements MembershipHost {
     }
 
     @Override
+    public long transportDelayNanos() {
+        return 0;
+    }
+
+    @Override
     public boolean isCredible(Member record) {
         return true;
     }

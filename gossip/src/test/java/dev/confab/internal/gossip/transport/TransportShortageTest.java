@@ -121,10 +121,12 @@ final class TransportShortageTest {
 
         nanos.addAndGet(Supervisor.STALL.toNanos() + 1);
         String problem = problem();
+        long delayNanos = node.delayNanos();
         release.complete(null);
 
         assertThat(problem).contains("the network thread has been stalled");
-        await().until(supervisor::isWell);
+        assertThat(delayNanos).isGreaterThan(Supervisor.STALL.toNanos() / 2);
+        await().until(() -> supervisor.isWell() && node.delayNanos() == 0);
     }
 
     private String problem() {
