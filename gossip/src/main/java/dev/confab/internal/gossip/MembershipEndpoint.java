@@ -192,10 +192,7 @@ final class MembershipEndpoint {
         return CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new));
     }
 
-    /**
-     * What answers to one that came by a connection goes back by one: its sender may hear no datagrams. But a node that is short of
-     * processor time opens none for that, since everybody probes it that way.
-     */
+    /** What answers to one that came by a connection goes back by one: its sender may hear no datagrams. */
     private void onMessage(Hello from, MembershipMessage message, boolean isDatagram, HeadListener heads) {
         if (gossipMessenger.isSilent()) {
             return;
@@ -204,19 +201,18 @@ final class MembershipEndpoint {
             datagrams.heard();
         }
         Member sender = new Member(from.node(), from.advertised(), from.incarnation());
-        boolean mayAnswerByDatagram = isDatagram
-                || (membership.isOverloaded()
-                        && gossipMessenger.transport().state(from.advertised()).isUntried());
         membership
                 .onMessage(sender, message, gossipMessenger.nanoTime())
-                .forEach(out ->
-                        send(mayAnswerByDatagram || !out.to().equals(from.advertised()) ? out : out.byConnection()));
+                .forEach(out -> send(isDatagram || !out.to().equals(from.advertised()) ? out : out.byConnection()));
         events.takeHeads().forEach(told -> heads.onHead(from, told.from(), told.head()));
     }
 
     private CompletableFuture<Void> send(OutgoingMessage<MembershipMessage> out) {
         byte[] payload = MembershipCodec.encode(out.message());
-        return out.mayBeDatagram() && sendDatagram(out, payload)
+        boolean avoidsHandshake = isOverloadedWithDatagrams()
+                && out.message().mayBeDatagram()
+                && gossipMessenger.transport().state(out.to()).isUntried();
+        return (out.mayBeDatagram() || avoidsHandshake) && sendDatagram(out, payload)
                 ? CompletableFuture.completedFuture(null)
                 : gossipMessenger.sendTellingRefusal(out.to(), MESSAGES, payload);
     }
@@ -224,11 +220,15 @@ final class MembershipEndpoint {
     private boolean sendDatagram(OutgoingMessage<MembershipMessage> out, byte[] payload) {
         long now = gossipMessenger.nanoTime();
         boolean isSent = datagrams.maySend(now) && gossipMessenger.sendDatagram(out.to(), PROBES, payload);
-        boolean expectsSilence = datagrams.isWorking() && membership.isOverloaded();
-        if (isSent && !expectsSilence && out.message() instanceof MembershipMessage.Probe) {
+        if (isSent && !isOverloadedWithDatagrams() && out.message() instanceof MembershipMessage.Probe) {
             datagrams.probed(now);
         }
         return isSent;
+    }
+
+    /** Then a missing answer is no sign of a firewall, and a new connection would only add to the load. */
+    private boolean isOverloadedWithDatagrams() {
+        return datagrams.isWorking() && membership.isOverloaded();
     }
 
     /** Where one of that name really lives, the hello tells both which of them is the later. */

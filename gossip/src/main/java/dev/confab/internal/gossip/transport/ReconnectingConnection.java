@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ReconnectingConnection {
 
     private static final Log LOG = Log.of(ReconnectingConnection.class);
+    private static final int OVERLOAD_PAUSE_TIMEOUTS = 4;
 
     private final Address to;
     private final Traffic traffic;
@@ -215,9 +216,16 @@ final class ReconnectingConnection {
                 notifyListeners(lastReason); // a seed that was down at first may be up by now, with a wrong certificate
             }
             become(ConnectionState.RECONNECTING, lastReason);
-            retryAfter(backoff.nextNanos());
+            retryAfter(backoff.nextNanos() + overloadPauseNanos());
             onMore();
         }
+    }
+
+    /** Handshakes that time out for lack of processor time would keep each other from ever finishing. A lost connection does not wait. */
+    private long overloadPauseNanos() {
+        long nanos = System.nanoTime() - dialledAtNanos;
+        long timeoutNanos = connectionContext.options().handshakeTimeout().toNanos();
+        return peer == null && nanos >= timeoutNanos ? OVERLOAD_PAUSE_TIMEOUTS * timeoutNanos : 0;
     }
 
     private void onRefused(TransportException failure) {

@@ -4,7 +4,11 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +95,27 @@ final class IdleConnectionTest {
                 .asString()
                 .doesNotContain("idle");
         assertThat(node.state(peer.advertised())).isEqualTo(ConnectionState.DISCONNECTED);
+    }
+
+    @Test
+    void shouldPauseAfterAHandshakeWithAStrangerTimedOut() throws Exception {
+        Duration timeout = Duration.ofMillis(300);
+        Transport dialler = NettyTransport.start(
+                TestTimeouts.withHandshakeTimeout(TransportOptions.builder("shop", PeerId.of("dialler")), timeout)
+                        .build());
+        started.add(dialler);
+        try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            silent.setSoTimeout(30_000);
+            long begin = System.nanoTime();
+            var unused = dialler.send(new Address("127.0.0.1", silent.getLocalPort()), "echo", PAYLOAD);
+
+            try (Socket first = silent.accept()) {
+                first.getInputStream().readAllBytes();
+                silent.accept().close();
+            }
+
+            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThan(timeout.multipliedBy(5));
+        }
     }
 
     /** Each message races with the call that would close its connection. */
