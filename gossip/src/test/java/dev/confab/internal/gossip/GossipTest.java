@@ -227,6 +227,7 @@ final class GossipTest {
             }
             return switch (name) {
                 case "send" -> CompletableFuture.completedFuture(null);
+                case "delayNanos" -> 0L;
                 case "sendDatagram" -> hasDatagrams;
                 case "voters" -> VoterNames.UNSET;
                 case "connected" -> new ConnectedPeers(VoterNames.UNSET);
