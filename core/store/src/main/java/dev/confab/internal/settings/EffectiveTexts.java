@@ -90,7 +90,7 @@ final class EffectiveTexts {
     /**
      * Returns the text of exactly that key, with placeholders put in; null where it has none.
      *
-     * @throws IllegalArgumentException where they cannot be put in
+     * @throws IllegalArgumentException if they cannot be put in
      */
     @Nullable
     String text(String key) {
