@@ -51,6 +51,10 @@ final class PendingRequests {
         return open.isEmpty();
     }
 
+    boolean isUnused() {
+        return lastId == 0;
+    }
+
     /** A slow transfer goes on, for which the open requests may be waiting. */
     void onProgress() {
         lastIdAtProgress = lastId;

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class ReconnectingConnection {
 
     private static final Log LOG = Log.of(ReconnectingConnection.class);
-    private static final int OVERLOAD_PAUSE_TIMEOUTS = 4;
 
     private final Address to;
     private final Traffic traffic;
@@ -210,22 +209,24 @@ final class ReconnectingConnection {
         }
         if (failure.kind() == Kind.REFUSED) {
             onRefused(failure);
+        } else if (waitsForNextMessage()) {
+            become(ConnectionState.DISCONNECTED, lastReason);
+            failWaiting(Kind.NOT_SENT, lastReason, dialFailure);
         } else {
             LOG.debug("[{}] attempt {} to reach {} failed: {}", connectionContext.node(), attempts, to, lastReason);
             if (peer == null && state == ConnectionState.RECONNECTING && !lastReason.equals(reasonBefore)) {
                 notifyListeners(lastReason); // a seed that was down at first may be up by now, with a wrong certificate
             }
             become(ConnectionState.RECONNECTING, lastReason);
-            retryAfter(backoff.nextNanos() + overloadPauseNanos());
+            retryAfter(backoff.nextNanos());
             onMore();
         }
     }
 
-    /** Handshakes that time out for lack of processor time would keep each other from ever finishing. A lost connection does not wait. */
-    private long overloadPauseNanos() {
-        long nanos = System.nanoTime() - dialledAtNanos;
+    /** Handshakes that time out for lack of processor time, and are repeated at once, would keep each other from ever finishing. */
+    private boolean waitsForNextMessage() {
         long timeoutNanos = connectionContext.options().handshakeTimeout().toNanos();
-        return peer == null && nanos >= timeoutNanos ? OVERLOAD_PAUSE_TIMEOUTS * timeoutNanos : 0;
+        return peer == null && pendingRequests.isUnused() && System.nanoTime() - dialledAtNanos >= timeoutNanos;
     }
 
     private void onRefused(TransportException failure) {

@@ -8,13 +8,13 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -98,24 +98,43 @@ final class IdleConnectionTest {
     }
 
     @Test
-    void shouldPauseAfterAHandshakeWithAStrangerTimedOut() throws Exception {
-        Duration timeout = Duration.ofMillis(300);
-        Transport dialler = NettyTransport.start(
-                TestTimeouts.withHandshakeTimeout(TransportOptions.builder("shop", PeerId.of("dialler")), timeout)
-                        .build());
-        started.add(dialler);
+    void shouldRepeatAFirstHandshakeThatTimedOutOnlyForTheNextMessage() throws Exception {
+        Transport dialler = startImpatient();
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            Address address = new Address("127.0.0.1", silent.getLocalPort());
+            assertThat(dialler.send(address, "echo", PAYLOAD))
+                    .failsWithin(30, SECONDS)
+                    .withThrowableThat()
+                    .isInstanceOf(ExecutionException.class);
+            assertThat(dialler.state(address)).isEqualTo(ConnectionState.DISCONNECTED);
+            silent.accept().close();
+
+            var unused = dialler.send(address, "echo", PAYLOAD);
+
             silent.setSoTimeout(30_000);
-            long begin = System.nanoTime();
-            var unused = dialler.send(new Address("127.0.0.1", silent.getLocalPort()), "echo", PAYLOAD);
-
-            try (Socket first = silent.accept()) {
-                first.getInputStream().readAllBytes();
-                silent.accept().close();
-            }
-
-            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThan(timeout.multipliedBy(5));
+            silent.accept().close();
         }
+    }
+
+    /** Whoever asks a frozen node again, such as a check before a founding, must not wait for each handshake. */
+    @Test
+    void shouldKeepDiallingAnAddressThatWasSentARequest() throws Exception {
+        Transport dialler = startImpatient();
+        try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            Address address = new Address("127.0.0.1", silent.getLocalPort());
+
+            var unused = dialler.request(address, "echo", PAYLOAD, Duration.ofSeconds(30));
+
+            await().until(() -> dialler.state(address) == ConnectionState.RECONNECTING);
+        }
+    }
+
+    private Transport startImpatient() {
+        TransportOptions.Builder options = TransportOptions.builder("shop", PeerId.of("dialler"));
+        Transport dialler = NettyTransport.start(TestTimeouts.withHandshakeTimeout(options, Duration.ofMillis(300))
+                .build());
+        started.add(dialler);
+        return dialler;
     }
 
     /** Each message races with the call that would close its connection. */
