@@ -255,10 +255,10 @@ final class MemberStates {
         if (before == null || before.state() == MemberState.LEFT) {
             host.onJoined(now);
         } else if (before.state() == MemberState.DEAD) {
-            overload.onWrongAccusation();
+            overload.onAccusedAlive(now.incarnation() - before.incarnation());
             host.onReturned(now);
         } else if (before.state() == MemberState.SUSPECT && heard.accuser() == null) {
-            overload.onWrongAccusation();
+            overload.onAccusedAlive(now.incarnation() - before.incarnation());
             host.onRecovered(now);
         }
         if (heard.accuser() != null) {

@@ -22,6 +22,9 @@ final class Overload {
     /** A CPU limit alone delays a thread for less than this: its period is 100 ms. */
     private static final long LATE_NANOS = 150_000_000L;
 
+    /** A refutation raises an incarnation by one. A restart, which is no sign, sets it to the wall clock's milliseconds. */
+    private static final int REFUTATIONS_MAX = 100;
+
     private long livedNanos;
     private long nextSignNanos;
     private long lateUntilNanos = -AFTERMATH_NANOS;
@@ -36,8 +39,8 @@ final class Overload {
         }
     }
 
-    void onWrongAccusation() {
-        if (livedNanos < lateUntilNanos + AFTERMATH_NANOS) {
+    void onAccusedAlive(long incarnationsGained) {
+        if (incarnationsGained <= REFUTATIONS_MAX && livedNanos < lateUntilNanos + AFTERMATH_NANOS) {
             patientUntilNanos = extend(patientUntilNanos);
         }
     }

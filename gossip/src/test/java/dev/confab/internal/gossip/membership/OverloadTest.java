@@ -141,6 +141,21 @@ final class OverloadTest {
         assertThat(node.state("e")).isEqualTo(MemberState.DEAD);
     }
 
+    @Test
+    void shouldNotTakeRestartsForWrongAccusations() {
+        starve();
+        for (int second = 0; second < 45; second++) {
+            node.tell("b", Update.suspicion(member("c", incarnation), PeerId.of("b")));
+            incarnation += 1000;
+            node.tell("b", Update.of(member("c", incarnation)));
+            node.live(1);
+        }
+
+        suspectFor(6.1);
+
+        assertThat(node.state("e")).isEqualTo(MemberState.DEAD);
+    }
+
     private void starve() {
         node.live(10);
         IntStream.range(0, 40).forEach(step -> node.sleep(0.5));
