@@ -233,6 +233,7 @@ final class MembershipEndpoint {
 
     /** Where one of that name really lives, the hello tells both which of them is the later. */
     private void sayHelloTo(Member twin) {
-        send(new OutgoingMessage<>(twin.address(), new MembershipMessage.Updates(List.of())));
+        byte[] nothing = MembershipCodec.encode(new MembershipMessage.Updates(List.of()));
+        var unused = gossipMessenger.sendTellingRefusal(twin.address(), MESSAGES, nothing); // a datagram has no hello
     }
 }
