@@ -35,7 +35,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Survey implements Steppable {
 
-    /** The first request to a node opens a connection. All at once would hold up the heartbeats that share the transport's thread. */
+    /**
+     * The first request to a node opens a connection. All at once would hold up the heartbeats that share the transport's thread. A TLS
+     * handshake takes that thread milliseconds, so its request counts in each tick until it ends.
+     */
     private static final int REQUESTS_PER_TICK = 32;
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
@@ -119,6 +122,7 @@ public final class Survey implements Steppable {
         private final byte[] question;
         private final AnswerHandler handler;
         private final Set<PeerId> outdated = new HashSet<>();
+        private final Set<PeerId> handshaking = new HashSet<>();
         private final CompletableFuture<Set<PeerId>> done = new CompletableFuture<>();
         private int unanswered;
         private long endNanos;
@@ -132,11 +136,11 @@ public final class Survey implements Steppable {
         }
 
         void onTick() {
-            for (int i = 0; i < REQUESTS_PER_TICK && !unasked.isEmpty(); i++) {
+            for (int i = handshaking.size(); i < REQUESTS_PER_TICK && !unasked.isEmpty(); i++) {
                 endNanos = nanoTime.getAsLong() + ROUND_NANOS_MAX;
                 send(unasked.remove().member());
             }
-            if (unasked.isEmpty() && nanoTime.getAsLong() - endNanos >= 0) {
+            if (nanoTime.getAsLong() - endNanos >= 0) {
                 done.complete(Set.copyOf(outdated));
             }
         }
@@ -146,6 +150,10 @@ public final class Survey implements Steppable {
                     .writeString(node.id().name())
                     .writeRaw(question)
                     .toBytes();
+            if (!transport.certificate().isEmpty()
+                    && transport.state(node.address()).isUntried()) {
+                handshaking.add(node.id());
+            }
             request(node, payload, true);
         }
 
@@ -179,6 +187,7 @@ public final class Survey implements Steppable {
             } catch (MalformedException e) {
                 // the node counts as silent
             } finally {
+                handshaking.remove(node);
                 if (--unanswered == 0) {
                     done.complete(outdated);
                 }

@@ -9,6 +9,7 @@ import dev.confab.internal.gossip.Stepper;
 import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.gossip.transport.ConnectionState;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.PeerIdentity;
 import dev.confab.internal.gossip.transport.RequestHandler;
@@ -46,7 +47,10 @@ final class SurveySimulationTest {
     private final Set<Address> connected = new HashSet<>();
     private final Set<PeerId> answered = new HashSet<>();
     private final Survey asker = survey(0, "asker");
+    private String certificate = "";
     private int requests;
+    private int open;
+    private int openMax;
 
     /** Requests of node 0; a node's port is its number and one. */
     private final class Requests extends SimulatedTransport {
@@ -55,6 +59,16 @@ final class SurveySimulationTest {
         Requests(int number) {
             super(null, null);
             this.number = number;
+        }
+
+        @Override
+        public String certificate() {
+            return certificate;
+        }
+
+        @Override
+        public ConnectionState state(Address to) {
+            return connected.contains(to) ? ConnectionState.CONNECTED : ConnectionState.DISCONNECTED;
         }
 
         @Override
@@ -67,6 +81,8 @@ final class SurveySimulationTest {
             requests++;
             int node = to.port() - 1;
             CompletableFuture<byte[]> answer = new CompletableFuture<>();
+            openMax = Math.max(openMax, ++open);
+            var unused = answer.whenComplete((bytes, failure) -> open--);
             network.at(
                     network.now() + deadline.toNanos(),
                     () -> answer.completeExceptionally(new TransportException(TransportException.Kind.UNANSWERED, "")));
@@ -98,6 +114,25 @@ final class SurveySimulationTest {
         assertThat(answered).hasSize(980);
         runUntil(() -> asker.nanosUntilDue() == Steppable.NEVER);
         assertThat(requests).isEqualTo(NODES);
+    }
+
+    @Test
+    void shouldRunFewTlsHandshakesAtOnceButUseOpenConnectionsAtFullSpeed() {
+        certificate = "asker";
+        IntStream.rangeClosed(1, NODES).forEach(number -> serve(number, "node-" + number));
+        network.reach((from, to) -> from != 0 || to % 50 != 0);
+
+        ask(NODES);
+
+        System.out.println("survey of " + NODES + " nodes with TLS: " + network.now() / Network.MILLI + " ms");
+        assertThat(openMax).isEqualTo(32);
+        assertThat(answered).hasSize(980);
+        assertThat(network.now()).isLessThan(10 * Network.SECOND);
+
+        long begin = network.now();
+        ask(NODES);
+
+        assertThat(network.now() - begin).isLessThan(2 * Network.SECOND);
     }
 
     @Test
