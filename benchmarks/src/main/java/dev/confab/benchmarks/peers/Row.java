@@ -4,34 +4,32 @@ import org.jspecify.annotations.Nullable;
 
 /** The rows of the table, in their order. */
 enum Row {
-    JOIN(Group.START, "a new follower joins 1,000 keys, from `main` to ready, s"),
-    JOIN_SHARED(Group.START, "a join with class data sharing, s"),
-    JOIN_TLS(Group.START, "a join with TLS, s"),
+    JOIN(Group.START, "a new follower starts and reads 1,000 keys, s"),
+    JOIN_SHARED(Group.START, "that start with class data sharing, s"),
+    JOIN_TLS(Group.START, "that start with TLS, s"),
     RESTART(Group.START, "a follower restarts from its disk, s"),
-    RESTART_TLS(Group.START, "a restart with TLS, s"),
+    RESTART_TLS(Group.START, "that restart with TLS, s"),
     SPRING(Group.SPRING, "the Spring example joins with TLS, from its launch until it accepts traffic, s"),
     SPRING_ADDED(Group.SPRING, "what Confab adds to that, s"),
     SPRING_ALONE(Group.SPRING, "the example without Confab, with an archive of its classes, s"),
     SPRING_TRAINED(Group.SPRING, "the example joins, with the archive of a run without a cluster, s"),
     SPRING_JOINED(Group.SPRING, "the same with the archive of a real join, s"),
     VOTER_RESTART(Group.FAILOVER, "a voter restarts from its disk after `kill -9`, s"),
-    FIRST_PUT(
-            Group.FIRST,
-            "the first put of three JVMs, 1 s after they are ready, from a voter that does not lead to both other listeners, ms"),
-    TENTH_PUT(Group.FIRST, "the tenth put, ms"),
-    EARLY_PROPAGATION(Group.FIRST, "put to both listeners at 100 a second, first seconds, ms"),
-    WARM_PROPAGATION(Group.WARM, "put to both listeners at 100 a second, warm, ms"),
-    PUT(Group.WARM, "durable put on the leader, warm, ms"),
-    RATE(Group.WARM, "durable puts a second on the leader, 64 outstanding, warm"),
-    ALLOCATION(Group.WARM, "allocated for one of those puts on three voters, kB"),
+    FIRST_PUT(Group.FIRST, "the first put after the start, until the listeners of both other voters have it, ms"),
+    TENTH_PUT(Group.FIRST, "the same for the tenth put, ms"),
+    EARLY_PROPAGATION(Group.FIRST, "the same at 100 puts a second, in the first seconds, ms"),
+    WARM_PROPAGATION(Group.WARM, "a put until both listeners have it, at 100 a second, warm, ms"),
+    PUT(Group.WARM, "a put on the leader until it is acknowledged, warm, ms"),
+    RATE(Group.WARM, "such puts a second, 64 at a time"),
+    ALLOCATION(Group.WARM, "memory that three voters allocate for one such put, kB"),
     FOLLOWER_TIME(
             Group.WARM,
             "processor time of a listening follower for each commit at 100 a second, without the JIT compiler, us"),
-    HEAP(Group.HEAP, "heap of a voter for each entry of 207 B, one commit each, 64 outstanding, B"),
+    HEAP(Group.HEAP, "heap of a voter for each entry of 207 characters that a put wrote, B"),
     GET(Group.GET, "`get(key, fallback)`, ns"),
     GET_RATIO(Group.GET, "`get(key, fallback)` as a multiple of `ConcurrentHashMap`"),
-    SILENT_VOTERS(Group.SILENCE, "three silent voters together, % of a core"),
-    SILENT_FOLLOWER(Group.SILENCE, "a silent follower, % of a core"),
+    SILENT_VOTERS(Group.SILENCE, "three voters without writes, together, % of a core"),
+    SILENT_FOLLOWER(Group.SILENCE, "a follower without writes, % of a core"),
     KILL(Group.FAILOVER, "next write after `kill -9` of the leader, s"),
     STOP(Group.FAILOVER, "next write after `kill -STOP` of the leader, s");
 
@@ -86,7 +84,7 @@ enum Row {
                     case FOLLOWER_TIME, SILENT_FOLLOWER ->
                         "A client without a copy; the server's work for it is not counted.";
                     case KILL, STOP -> "Waits for the election timeout, 1 s by default.";
-                    case ALLOCATION, HEAP -> "The server is no JVM.";
+                    case ALLOCATION, HEAP -> "The server is not a JVM.";
                     case GET, GET_RATIO -> "A serializable read from a server on loopback; jetcd has no cache.";
                     default -> null;
                 };

@@ -26,7 +26,7 @@ final class PeersTest {
         String ofPeers = run("--quick", "heap", "jgroups-raft", "infinispan");
 
         assertThat(ofCluster).contains("baseline is left out").containsPattern("the tenth put, ms \\|" + FIGURE);
-        assertThat(ofPeers).containsPattern("64 outstanding, B \\|" + FIGURE.repeat(2));
+        assertThat(ofPeers).containsPattern("that a put wrote, B \\|" + FIGURE.repeat(2));
         assertThat(ProcessHandle.current().descendants()).isSubsetOf(before);
     }
 
