@@ -47,7 +47,11 @@ public final class ConfabCommand {
     @Mixin
     private ConnectionOptions connectionOptions = new ConnectionOptions();
 
-    @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print JSON, for scripts.")
+    @Option(
+            names = "--json",
+            defaultValue = "false",
+            scope = ScopeType.INHERIT,
+            description = "Print JSON, for scripts.")
     private boolean isJson;
 
     @Option(

@@ -52,15 +52,10 @@ final class ConnectionOptions {
                     "token-command",
                     "COMMAND",
                     "A shell command that prints your token; it is run again when that expires.")
-            .text("secret-file", "FILE", "The cluster's secret, if it has one.");
+            .text("secret-file", "FILE", "The cluster's secret, if it has one.")
+            .toggle("insecure", "Connect to a cluster beyond this machine that uses no TLS.");
 
     private final Set<Path> keyFiles = new LinkedHashSet<>();
-
-    @Option(
-            names = "--insecure",
-            scope = ScopeType.INHERIT,
-            description = "Connect to a cluster beyond this machine that uses no TLS.")
-    private boolean isInsecure;
 
     @Option(
             names = "--timeout",
@@ -90,7 +85,7 @@ final class ConnectionOptions {
 
     /** All of it, completed by the environment and a file. */
     ConnectionSettings settings(Map<String, String> environment) {
-        return ConnectionSettings.of(flags.said().with("insecure", isInsecure ? true : null), environment, config);
+        return ConnectionSettings.of(flags.said(), environment, config);
     }
 
     Duration timeout() {

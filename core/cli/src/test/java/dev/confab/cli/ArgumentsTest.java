@@ -49,6 +49,19 @@ final class ArgumentsTest {
         assertThat(ended.out()).startsWith("Usage: confab");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "get ns, true",
+        "--insecure get ns, false",
+        "get ns --insecure, false",
+        "--insecure get ns --insecure, false"
+    })
+    void shouldTakeInsecureWhereverItStands(String line, boolean isRefused) {
+        Ended ended = run(line + " --seeds 127.0.0.1:1 --listen 0.0.0.0:0 --advertise 127.0.0.1:2 --timeout 100ms");
+
+        assertThat(ended.err().contains("--insecure")).as(ended.err()).isEqualTo(isRefused);
+    }
+
     @Test
     void shouldRepairWhatThePosixLocaleDamaged() {
         for (int seed = 0; seed < 500; seed++) {

@@ -56,6 +56,14 @@ final class KeyCommandsTest {
     }
 
     @Test
+    void shouldKeepAFlagThatIsGivenBeforeAndAfterTheCommand() {
+        shop.map("get/twice").put("a", "1").join();
+
+        assertThat(shop.run("--json", "get", "get/twice", "a").out()).startsWith("{");
+        assertThat(shop.run("--json", "get", "get/twice", "a", "--json").out()).startsWith("{");
+    }
+
+    @Test
     void shouldListKeysWithoutSecretsAndWithoutWhatMovesTheCursor() {
         // given
         ConfigMap map = shop.map("get/all");
