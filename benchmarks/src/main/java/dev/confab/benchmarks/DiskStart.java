@@ -93,7 +93,7 @@ final class DiskStart implements Harness {
     /** Returns the seconds from the call and from the start of the process, and those that the calling thread ran. */
     private static double[] start(Path home, List<String> addresses) {
         long begin = System.nanoTime();
-        try (Child child = Child.start(Main.class, "disk-node", home.toString(), String.join(",", addresses))) {
+        try (Child child = Child.start(DiskStart.class, home.toString(), String.join(",", addresses))) {
             String[] nanos = child.line().split(" ");
             double process = (System.nanoTime() - begin) / 1e9;
             return new double[] {Long.parseLong(nanos[0]) / 1e9, process, Long.parseLong(nanos[1]) / 1e9};
@@ -104,7 +104,7 @@ final class DiskStart implements Harness {
      * The JVM that starts: home, addresses. Says the nanoseconds from its call of start to its first read, and those of
      * them that it ran, then stays.
      */
-    static void node(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException {
         List<String> addresses = List.of(arguments[1].split(","));
         String key = Data.keys(KEYS)[KEYS - 1];
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();

@@ -24,25 +24,13 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) throws Exception {
-        List<String> words = new ArrayList<>(List.of(arguments));
-        if (!words.isEmpty() && words.get(0).equals("disk-node")) {
-            DiskStart.node(Arrays.copyOfRange(arguments, 1, arguments.length));
-        } else if (!words.isEmpty() && words.get(0).equals("sealed-node")) {
-            SealedStart.node(Arrays.copyOfRange(arguments, 1, arguments.length));
-        } else if (!words.isEmpty() && words.get(0).equals("heap-voter")) {
-            EntryHeap.voter(Arrays.copyOfRange(arguments, 1, arguments.length));
-        } else if (!words.isEmpty() && words.get(0).equals("heap-follower")) {
-            EntryHeap.follower(Arrays.copyOfRange(arguments, 1, arguments.length));
-        } else if (!words.isEmpty() && words.get(0).equals("fleet")) {
-            FleetReport.write(words.subList(1, words.size()));
-        } else if (!words.isEmpty() && words.get(0).equals("whole")) {
-            WholeReport.write(words.subList(1, words.size()));
-        } else if (words.contains("peers")) {
-            words.remove("peers");
-            System.exit(Peers.run(words, System.out));
-        } else {
-            boolean isQuick = words.remove("--quick");
-            measure(words, isQuick ? Scale.QUICK : Scale.FULL);
+        String[] rest = Arrays.stream(arguments).skip(1).toArray(String[]::new);
+        switch (arguments.length == 0 ? "" : arguments[0]) {
+            case "heap-voter" -> EntryHeap.voter(rest);
+            case "heap-follower" -> EntryHeap.follower(rest);
+            case "fleet" -> FleetReport.write(List.of(rest));
+            case "whole" -> WholeReport.write(List.of(rest));
+            default -> measure(new ArrayList<>(List.of(arguments)));
         }
     }
 
@@ -67,7 +55,11 @@ public final class Main {
         return all;
     }
 
-    private static void measure(List<String> names, Scale scale) throws Exception {
+    private static void measure(List<String> names) throws Exception {
+        if (names.remove("peers")) {
+            System.exit(Peers.run(names, System.out));
+        }
+        Scale scale = names.remove("--quick") ? Scale.QUICK : Scale.FULL;
         Map<String, Harness> all = harnesses();
         List<String> chosen = names.equals(List.of("all"))
                 ? all.keySet().stream()

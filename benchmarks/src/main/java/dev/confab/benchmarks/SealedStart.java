@@ -88,14 +88,14 @@ final class SealedStart implements Harness {
 
     private static Spread starts(Scale scale, String way, Path home, String address) {
         return Spread.of(IntStream.range(0, scale.starts()).mapToDouble(number -> {
-            try (Child child = Child.start(Main.class, "sealed-node", way, home.toString(), address, "app-" + number)) {
+            try (Child child = Child.start(SealedStart.class, way, home.toString(), address, "app-" + number)) {
                 return Long.parseLong(child.line()) / 1e9;
             }
         }));
     }
 
     /** The JVM that starts: way, home, the voter's address, name. Prints the nanoseconds to its first read, then stays. */
-    static void node(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException {
         boolean isJoining = arguments[0].equals(JOINING);
         Path home = Path.of(arguments[1]);
         long begin = System.nanoTime();
