@@ -35,10 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Survey implements Steppable {
 
-    /**
-     * The first request to a node opens a connection. All at once would hold up the heartbeats that share the transport's thread. A TLS
-     * handshake takes that thread milliseconds, so its request counts in each tick until it ends.
-     */
+    /** The first request to a node opens a connection. All at once would hold up the heartbeats that share the transport's thread. */
     private static final int REQUESTS_PER_TICK = 32;
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
@@ -136,11 +133,14 @@ public final class Survey implements Steppable {
         }
 
         void onTick() {
-            for (int i = handshaking.size(); i < REQUESTS_PER_TICK && !unasked.isEmpty(); i++) {
+            // A TLS handshake takes the transport's thread milliseconds, so its request counts until it ends or is
+            // overdue.
+            int counted = nanoTime.getAsLong() - endNanos < 0 ? handshaking.size() : 0;
+            for (int i = counted; i < REQUESTS_PER_TICK && !unasked.isEmpty(); i++) {
                 endNanos = nanoTime.getAsLong() + ROUND_NANOS_MAX;
                 send(unasked.remove().member());
             }
-            if (nanoTime.getAsLong() - endNanos >= 0) {
+            if (unasked.isEmpty() && nanoTime.getAsLong() - endNanos >= 0) {
                 done.complete(Set.copyOf(outdated));
             }
         }

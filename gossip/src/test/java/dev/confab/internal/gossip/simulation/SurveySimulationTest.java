@@ -48,6 +48,7 @@ final class SurveySimulationTest {
     private final Set<PeerId> answered = new HashSet<>();
     private final Survey asker = survey(0, "asker");
     private String certificate = "";
+    private boolean losesTimeouts;
     private int requests;
     private int open;
     private int openMax;
@@ -84,7 +85,7 @@ final class SurveySimulationTest {
             openMax = Math.max(openMax, ++open);
             var unused = answer.whenComplete((bytes, failure) -> open--);
             network.at(
-                    network.now() + deadline.toNanos(),
+                    network.now() + (losesTimeouts ? Duration.ofHours(1) : deadline).toNanos(),
                     () -> answer.completeExceptionally(new TransportException(TransportException.Kind.UNANSWERED, "")));
             roundTrips(node, 1 + (connected.add(to) ? HANDSHAKE_TRIPS : 0), () -> {
                 if (handlers.containsKey(node)) {
@@ -133,6 +134,17 @@ final class SurveySimulationTest {
         ask(NODES);
 
         assertThat(network.now() - begin).isLessThan(2 * Network.SECOND);
+    }
+
+    @Test
+    void shouldAskAllNodesAlthoughTheTransportLosesTheTimeoutsOfItsHandshakes() {
+        certificate = "asker";
+        losesTimeouts = true;
+        network.reach((from, to) -> false);
+
+        ask(100);
+
+        assertThat(requests).isEqualTo(100);
     }
 
     @Test
