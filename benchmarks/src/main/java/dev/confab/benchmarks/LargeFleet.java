@@ -90,9 +90,8 @@ final class LargeFleet implements Harness {
         add("two minutes after " + HOGS + " threads took the processors for 30 s", cost(2, followers));
         add("a put then", puts(writer, 9));
 
-        processes
-                .remove(Integer.parseInt(writer.leader().orElseThrow().substring("node-".length())))
-                .close();
+        String leader = writer.leader().orElseThrow();
+        processes.remove(Integer.parseInt(leader.substring("node-".length()))).close();
         add("a put right after `kill -9` of the leader", put(writer) + " ms");
         rest(20);
         processes.remove(processes.size() - 1).close();
@@ -148,8 +147,7 @@ final class LargeFleet implements Harness {
     }
 
     private void starve(int seconds) throws InterruptedException {
-        CompletableFuture<Long> endNanos =
-                new CompletableFuture<>(); // else the first would keep the others from starting
+        var endNanos = new CompletableFuture<Long>(); // else the first would keep the others from starting
         Runnable hog = () -> {
             for (long end = endNanos.join(); System.nanoTime() - end < 0; ) {
                 Thread.onSpinWait();
