@@ -16,7 +16,7 @@ final class Overload {
     /** More than {@link #FACTOR_MAX}, so that the news of a shortage have time to die down before the timeouts shrink. */
     static final int SIGNS_MAX = 16;
 
-    /** For how long after its own late steps a node counts wrong accusations. Other nodes notice a crash as quickly as ever. */
+    /** For how long after its own overload a node counts wrong accusations. Other nodes notice a crash as quickly as ever. */
     static final long AFTERMATH_NANOS = 60_000_000_000L;
 
     /** A CPU limit alone delays a thread for less than this: its period is 100 ms. */
@@ -27,7 +27,8 @@ final class Overload {
 
     private long livedNanos;
     private long nextSignNanos;
-    private long lateUntilNanos = -AFTERMATH_NANOS;
+    private long lateUntilNanos;
+    private long aftermathUntilNanos;
     private long patientUntilNanos;
 
     void onStep(long livedNanos, long delayNanos) {
@@ -35,12 +36,13 @@ final class Overload {
         if (delayNanos >= LATE_NANOS && livedNanos >= nextSignNanos) {
             nextSignNanos = livedNanos + LATE_NANOS; // both threads report the same pause
             lateUntilNanos = extend(lateUntilNanos);
+            aftermathUntilNanos = isOverloaded() ? lateUntilNanos + AFTERMATH_NANOS : aftermathUntilNanos;
             patientUntilNanos = extend(patientUntilNanos);
         }
     }
 
     void onAccusedAlive(long incarnationsGained) {
-        if (incarnationsGained <= REFUTATIONS_MAX && livedNanos < lateUntilNanos + AFTERMATH_NANOS) {
+        if (incarnationsGained <= REFUTATIONS_MAX && livedNanos < aftermathUntilNanos) {
             patientUntilNanos = extend(patientUntilNanos);
         }
     }

@@ -142,6 +142,16 @@ final class OverloadTest {
     }
 
     @Test
+    void shouldNotBecomePatientAfterOnePauseAmongSlowNodes() {
+        node.live(10);
+        node.sleep(0.5);
+
+        hearWrongAccusationsFor(20);
+
+        assertThat(node.membership.roundTripNanos()).isZero();
+    }
+
+    @Test
     void shouldNotTakeRestartsForWrongAccusations() {
         starve();
         for (int second = 0; second < 45; second++) {
