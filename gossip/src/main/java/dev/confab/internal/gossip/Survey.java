@@ -133,8 +133,7 @@ public final class Survey implements Steppable {
         }
 
         void onTick() {
-            // A TLS handshake takes the transport's thread milliseconds, so its request counts until it ends or is
-            // overdue.
+            // TLS handshakes are costly, so their requests count in each tick until they end or are overdue.
             int counted = nanoTime.getAsLong() - endNanos < 0 ? handshaking.size() : 0;
             for (int i = counted; i < REQUESTS_PER_TICK && !unasked.isEmpty(); i++) {
                 endNanos = nanoTime.getAsLong() + ROUND_NANOS_MAX;
