@@ -46,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three voters and a tenant's follower, with TLS and tokens. Each test has namespaces of its own. */
+@Tag("slow")
 final class AccessTest {
 
     private static final String ORDERS = "cert:orders.acme.example";

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes with the option {@code backups}. What depends on the 30 s and the minute is in {@code BackupsTest}. */
+@Tag("slow")
 final class AutomaticBackupsTest {
 
     private static final TestSealKey KEY = TestSealKey.generate();

@@ -17,9 +17,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A test of an application sees what listeners did without a pause. */
+@Tag("slow")
 final class AwaitListenersTest {
 
     private static final Duration SOON = Duration.ofSeconds(10);

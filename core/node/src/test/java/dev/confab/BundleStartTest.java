@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node reads that ships with a bundle: that, until it has a configuration of its own. */
+@Tag("slow")
 final class BundleStartTest {
 
     private static final Duration SHORT = Duration.ofMillis(200);
@@ -60,7 +61,6 @@ final class BundleStartTest {
 
     /** Proves that all dead and nothing on disk is a start with the bundle, in no more time than was asked for. */
     @Test
-    @Tag("slow")
     void shouldServeTheBundleWhereNobodyIsThere() {
         List<WatchEvent> heard = new CopyOnWriteArrayList<>();
         long began = System.nanoTime();

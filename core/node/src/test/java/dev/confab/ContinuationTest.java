@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Real pods after the orderly end of their cluster. Crashes and races around the claim are in {@code FoundingSimulationTest}. */
+@Tag("slow")
 final class ContinuationTest {
 
     @TempDir
@@ -116,7 +117,6 @@ final class ContinuationTest {
 
     @Test
     @Execution(CONCURRENT)
-    @Tag("slow")
     void shouldLetAReturningLastVoterLeadOnlyByAClaim() throws IOException {
         found().close();
         Confab returned = ready(pod("first"));
@@ -150,7 +150,6 @@ final class ContinuationTest {
 
     @Test
     @Execution(CONCURRENT)
-    @Tag("slow")
     void shouldWaitForASilentAddressAndMeanwhileNotBeReadyWithAnOldCopy() throws IOException {
         // given
         Confab old = found();
@@ -194,7 +193,6 @@ final class ContinuationTest {
     /** The pods on the copy reach the same counter of epochs as the living cluster, and then a higher one. */
     @Test
     @Execution(CONCURRENT)
-    @Tag("slow")
     void shouldNeverOverwriteALivingClusterFromACopyOfItsDirectory() throws IOException {
         // given
         found().close();

@@ -30,10 +30,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The keys of a file keep their order on a node. */
+@Tag("slow")
 final class FileOrderTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

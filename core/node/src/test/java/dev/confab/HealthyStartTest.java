@@ -9,10 +9,12 @@ import dev.confab.testing.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The leader's answer to the first sync confirms a node's view, so the node need not wait for a probe to be live. */
+@Tag("slow")
 final class HealthyStartTest {
 
     /** A later change from degraded to ready would end the waits of HTTP clients without events. */

@@ -8,10 +8,12 @@ import dev.confab.history.PastCommit;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What was, asked for at the door. */
+@Tag("slow")
 final class HistoryDoorTest {
 
     @TempDir

@@ -19,9 +19,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The warnings for a text that becomes items, and for edits of temporary lists. */
+@Tag("slow")
 final class ListEditWarningsTest {
 
     private static final Duration HOUR = Duration.ofHours(1);

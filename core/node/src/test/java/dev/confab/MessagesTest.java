@@ -17,10 +17,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node says when it cannot do what it is told: what was expected, what it found, what to do. */
+@Tag("slow")
 final class MessagesTest {
 
     private static final Duration MOMENT = Duration.ofMillis(200);

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.parallel.Execution;
 
 /** After all pods have closed in order, every acknowledged write comes back, unless its answer has warned of that. */
 @Execution(CONCURRENT)
+@Tag("slow")
 final class OrderlyCloseTest {
 
     private static FakeS3 s3;
@@ -118,7 +119,6 @@ final class OrderlyCloseTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldWarnWhileTheLastSuccessorHasNoBackupsAndHandBackToOneThatHas() {
         Confab first = pods.ready(pods.pod().backups(directory));
         Confab successor = pods.ready(pods.pod());
@@ -142,7 +142,6 @@ final class OrderlyCloseTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldTurnBackupsOnToAnotherPlaceAndOffByRollingReleases() {
         String bucket = s3.newBackups();
         pods.ready(pods.pod());
@@ -163,7 +162,6 @@ final class OrderlyCloseTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldWriteAndCloseInTimeWhileTheBucketIsFrozen() {
         String bucket = s3.newBackups();
         Confab pod = pods.ready(pods.pod().backups(bucket).closeWithin(Duration.ofSeconds(5)));
@@ -177,7 +175,6 @@ final class OrderlyCloseTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldSayWhetherGrantsAndSealsAreBackedUpAndRetryTheLastBackup() {
         String bucket = s3.newBackups();
         Tls tls = TestAuthority.tls(TestAuthority.VOTER).voters(TestAuthority.VOTER);

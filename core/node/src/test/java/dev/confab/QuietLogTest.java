@@ -7,10 +7,12 @@ import dev.confab.testing.LogCapture;
 import dev.confab.testing.Members;
 import dev.confab.testing.TestCluster;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator who sees a warning has something to do: where all is well, there is none. */
+@Tag("slow")
 final class QuietLogTest {
 
     @TempDir

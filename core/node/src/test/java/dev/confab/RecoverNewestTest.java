@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** A recovery keeps the newest of all copies and backups, or refuses. The only voter returns with an old copy of its disk. */
+@Tag("slow")
 final class RecoverNewestTest {
 
     private static final Recovery LOOK = Recovery.look().survey(Duration.ofSeconds(1));
@@ -48,7 +49,6 @@ final class RecoverNewestTest {
 
     @Test
     @Execution(CONCURRENT)
-    @Tag("slow")
     void shouldTakeTheCopyOfAFollowerOnlyIfItsCertificateIsTrusted() throws IOException {
         // given
         Confab voter = startAfterSavingItsDisk(voter());

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Real nodes in three regions. */
+@Tag("slow")
 final class RegionsTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -70,7 +71,6 @@ final class RegionsTest {
     /** The value takes five seconds to each voter, which is longer than the longest wait for a leader. */
     @Test
     @Execution(CONCURRENT)
-    @Tag("slow")
     void shouldKeepItsLeaderAndNotPushALargeValueBetweenRegions() {
         tuning = options -> options.electionTimeout(Duration.ofSeconds(2));
         found(ONE_IN_EACH);
@@ -92,7 +92,6 @@ final class RegionsTest {
 
     @Test
     @Execution(CONCURRENT)
-    @Tag("slow")
     void shouldNameTheNodesOfARegionThatIsCutOffAlsoOnANewNode() {
         found(ONE_IN_EACH);
         join("eu-2", "us-2");
@@ -125,7 +124,6 @@ final class RegionsTest {
 
     @Test
     @Execution(CONCURRENT)
-    @Tag("slow")
     void shouldSayThatItCannotReachTheLeaderUntilAnotherLeads() {
         found(ONE_IN_EACH);
         join("us-2");

@@ -21,9 +21,11 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Resealing changes no plaintext and loses no write, and its result names all that is not on the present key. */
+@Tag("slow")
 final class ResealTest {
 
     private static final SealKey FIRST = TestSealKey.generate().key();

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Three voters that go and come back, alone, together, and elsewhere. */
+@Tag("slow")
 final class RestartTest {
 
     private static final Duration SHORT = Duration.ofSeconds(1);

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster is gone, and another goes on from its backup. */
+@Tag("slow")
 final class RestoreTest {
 
     @TempDir
@@ -195,7 +196,6 @@ final class RestoreTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldRestoreNothingOverWhatIsThere() throws IOException {
         // given
         old.node(0).map("app").put("a", "1").join();

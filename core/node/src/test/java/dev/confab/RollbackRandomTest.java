@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 
 /** Shows by random writes, rollbacks and rollbacks of rollbacks that all equals a list of maps, one for each revision. */
+@Tag("slow")
 final class RollbackRandomTest {
 
     private static final int STEPS = 1_500;

@@ -31,9 +31,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The calls of a rollout on one node in memory. */
+@Tag("slow")
 final class RolloutTest {
 
     private static final Duration PATIENCE = TestCluster.PATIENCE;

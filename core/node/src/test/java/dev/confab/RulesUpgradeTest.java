@@ -11,11 +11,13 @@ import dev.confab.internal.state.Rules;
 import dev.confab.model.Limit;
 import dev.confab.model.LimitExceededException;
 import dev.confab.testing.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** The rules of a cluster whose voters all run this release, and what they do when a later one upgrades them. */
+@Tag("slow")
 final class RulesUpgradeTest {
 
     private static final String SHOP = "prod/acme/shop";

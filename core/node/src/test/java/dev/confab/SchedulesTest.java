@@ -17,9 +17,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Temporary values and scheduled changes at the door, on a node without port and disk. */
+@Tag("slow")
 final class SchedulesTest {
 
     private static final String ORDERS = "prod/acme/orders";

@@ -21,9 +21,11 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules, asked for and kept at the door. */
+@Tag("slow")
 final class SchemaDoorTest {
 
     private static final String ORDERS = "prod/acme/orders";

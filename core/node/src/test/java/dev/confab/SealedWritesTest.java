@@ -27,10 +27,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a node with the key, writes under a sealed prefix end as they do elsewhere, and nothing that they store or say has plaintext. */
+@Tag("slow")
 final class SealedWritesTest {
 
     private static final SealKey FIRST = TestSealKey.generate().key();

@@ -21,10 +21,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sealing a prefix and rotating its key, as an operator does it. */
+@Tag("slow")
 final class SealingToTest {
 
     private static final String ACME = "prod/acme";

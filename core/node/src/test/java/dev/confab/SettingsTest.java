@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Typed settings, records, layers and explanations at the door, on a node without port and disk. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class SettingsTest {
 
     private final Confab confab = Confab.startInMemory();
@@ -240,7 +241,6 @@ final class SettingsTest {
 
     /** Proves that settings go on beside as many decoders that hang as there are threads for them, and that these are named. */
     @Test
-    @Tag("slow")
     void shouldGoOnBesideDecodersThatTakeAllThreads() {
         Decoder<String> hanging = text -> {
             try {
@@ -271,7 +271,6 @@ final class SettingsTest {
 
     /** Proves that a decoder that hangs holds up its own key only, and that key's writes no longer than their deadline. */
     @Test
-    @Tag("slow")
     void shouldEndWritesWithinTheirDeadlineThoughADecoderHangs() {
         Setting<String> hanging = orders.setting(
                 "hanging",

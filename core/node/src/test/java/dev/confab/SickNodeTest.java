@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A node that does not work says so, without the help of its loop. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 final class SickNodeTest {
 
     private final Confab confab = Confab.startInMemory();
@@ -79,7 +80,6 @@ final class SickNodeTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldNameAStallAndStillClose() {
         stallInACommit();
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Typed settings on three voters in one JVM. */
+@Tag("slow")
 final class ThreeNodeSettingsTest {
 
     private static final int CHANGES = 200;
@@ -33,7 +34,6 @@ final class ThreeNodeSettingsTest {
 
     /** Proves that each writer reads its own writes by all kinds of settings, and that all nodes end alike. */
     @Test
-    @Tag("slow")
     void shouldFollowTwoHundredChangesOnAllNodesAndReadTheirOwnWrites() {
         // given
         List<Setting<Range>> ranges = cluster.nodes().stream()

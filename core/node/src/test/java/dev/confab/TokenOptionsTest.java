@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.confab.access.TokenIssuer;
 import dev.confab.testing.TestAuthority;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class TokenOptionsTest {
 
     private static final TokenIssuer STAFF = TokenIssuer.of("https://staff.example", "confab", Path.of("staff.json"));

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 
 /** Voters that die, leave and come, on real nodes. */
+@Tag("slow")
 final class VotersTest {
 
     private static final Duration LONG = Duration.ofSeconds(60);

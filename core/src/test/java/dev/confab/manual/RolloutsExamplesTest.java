@@ -14,8 +14,10 @@ import dev.confab.settings.Subject;
 import dev.confab.testing.TestCluster;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class RolloutsExamplesTest {
 
     private static String start(Confab confab) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -35,6 +36,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.test.context.TestContextManager;
 
 /** Runs tests of applications by hand: Spring's extension for JUnit needs version 6 of that. */
+@Tag("slow")
 final class SpringExamplesTest {
 
     @SpringBootTest(properties = "confab.namespace=prod/acme/orders")

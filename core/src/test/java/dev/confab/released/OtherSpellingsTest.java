@@ -32,11 +32,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rules cover other spellings of their keys, whoever checks them: the voters, or in a cluster of release 0.2.0 the writing node. */
+@Tag("slow")
 final class OtherSpellingsTest {
 
     private static final Rule MAX_SIZE = Rule.parse("pool.max-size", "type=integer max=100");

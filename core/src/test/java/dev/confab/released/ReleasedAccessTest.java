@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The grants and sealed values that released versions wrote hold in this build. */
 @ParameterizedClass
 @ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0"})
+@Tag("slow")
 final class ReleasedAccessTest {
 
     @TempDir

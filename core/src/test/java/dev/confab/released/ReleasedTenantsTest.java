@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The quotas, exact reads and rollouts that a pod of a released version left when it closed hold in this build. */
 @ParameterizedClass
 @ValueSource(strings = {"0.4.0", "0.5.0"})
+@Tag("slow")
 final class ReleasedTenantsTest {
 
     @Parameter

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compiles small programs, and compares their results before and after the rewrite. */
+@Tag("slow")
 class DesugarTest {
     /** On one line, so that a program's lines keep their numbers. */
     private static final String HEADER =

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A command that asks writes exactly the difference that it showed, or nothing. */
 @ClassTemplate
+@Tag("slow")
 final class ApprovalTest {
 
     @RegisterExtension

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands with a bucket. */
+@Tag("slow")
 final class BackupsCommandTest {
 
     private final FakeS3 s3 = new FakeS3();
@@ -43,7 +44,6 @@ final class BackupsCommandTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldContinueAClosedClusterInTheBucketAndRefuseItsRetiredDirectory() throws IOException {
         Path directory = Files.createDirectory(home.resolve("shared"));
         try (Confab old = start("old", directory.toString()).awaitReady(PATIENCE)) {

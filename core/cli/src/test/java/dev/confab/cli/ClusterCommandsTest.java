@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What concerns the nodes, and what a command says if they do not answer. */
+@Tag("slow")
 final class ClusterCommandsTest {
 
     @RegisterExtension

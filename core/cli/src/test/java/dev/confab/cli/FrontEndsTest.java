@@ -47,6 +47,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import picocli.CommandLine;
 
 /** Every option means the same in Java, in Spring Boot and in {@code confab node}, however it is spelled. Nothing here starts a node. */
+@Tag("slow")
 final class FrontEndsTest {
 
     private static final String COMMON = """
@@ -87,7 +88,6 @@ election-timeout=1s history.enabled=false history.commits=12 history.age=13d his
     }
 
     @Test
-    @Tag("slow")
     void shouldAgreeOnListsAndKeyStores() throws Exception {
         Path store = SecureClusterTest.selfSigned(home);
         Tls tls = Tls.pkcs12(store, "changeit".toCharArray(), store, "changeit".toCharArray());

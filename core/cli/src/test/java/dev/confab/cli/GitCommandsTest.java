@@ -20,12 +20,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.ClassTemplate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A plan shows what would make the cluster equal to a directory, and apply writes exactly that as one commit, or nothing. */
 @ClassTemplate
+@Tag("slow")
 final class GitCommandsTest {
 
     @RegisterExtension

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** After apply the cluster has what the files say or is on its way there, and no safeguard was undone unasked. */
+@Tag("slow")
 final class GitSafeguardsTest {
 
     private static final String GRADUALLY = "--steps 10% --requests --paused";
@@ -127,7 +128,6 @@ final class GitSafeguardsTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldKnowTheSafeguardsOnAllPages() {
         git.write("paged/aborted.yml", "k: 1")
                 .write("paged/temporary.yml", "k: 1")
@@ -256,7 +256,6 @@ final class GitSafeguardsTest {
 
     /** The default seed reaches commits, rollouts, aborts, and refusals for an aborted value, a temporary one and an open rollout. */
     @Test
-    @Tag("slow")
     void shouldKeepTheRuleThroughRandomEvents() {
         long seed = Long.getLong("confab.git.seed", 1);
         Random random = new Random(seed);

@@ -53,6 +53,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.context.properties.bind.BindException;
@@ -64,6 +65,7 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
  * Whoever writes whole lists gets one of those lists, whatever else is going on; whoever breaks one by an item is told. After each random
  * write this looks at the list as Spring binds it: now, after each expiry and scheduled change, and after a promotion.
  */
+@Tag("slow")
 final class ListRuleTest {
 
     private static final int STEPS = Integer.getInteger("confab.lists.steps", 60);

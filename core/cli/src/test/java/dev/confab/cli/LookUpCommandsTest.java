@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.cli.ShopCluster.Ended;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.ClassTemplate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The commands explain and find. */
 @ClassTemplate
+@Tag("slow")
 final class LookUpCommandsTest {
 
     @RegisterExtension

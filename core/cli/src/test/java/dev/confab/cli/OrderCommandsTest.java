@@ -12,10 +12,12 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The order of a file through import, export, plan and apply. */
+@Tag("slow")
 final class OrderCommandsTest {
 
     private static final String GRADUALLY = "--steps 10% --requests --paused";

@@ -46,6 +46,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -56,6 +57,7 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
  * Whatever an application can notice of a write is in its preview, its history and a comparison: replayed on what the application had,
  * each gives what it has now, as Spring binds it. An undo restores what it had. {@code -Drounds=N} runs more seeds.
  */
+@Tag("slow")
 final class PreviewRuleTest {
     private static final int STEPS = 60;
     private static final List<String> RULES =

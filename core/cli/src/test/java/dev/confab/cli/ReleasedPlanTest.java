@@ -17,11 +17,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A plan that was saved before an upgrade can be applied after it. */
+@Tag("slow")
 final class ReleasedPlanTest {
 
     private static final Path FILES = Path.of("../src/test/resources/released");

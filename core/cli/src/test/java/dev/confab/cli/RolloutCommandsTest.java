@@ -7,10 +7,12 @@ import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
 import java.time.Instant;
 import org.junit.jupiter.api.ClassTemplate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @ClassTemplate
+@Tag("slow")
 final class RolloutCommandsTest {
 
     @RegisterExtension

@@ -8,10 +8,12 @@ import dev.confab.model.Outcome;
 import dev.confab.schema.Rule;
 import java.util.List;
 import org.junit.jupiter.api.ClassTemplate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @ClassTemplate
+@Tag("slow")
 final class SchemaCommandsTest {
 
     @RegisterExtension

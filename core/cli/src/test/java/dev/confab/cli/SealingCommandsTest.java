@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Under a sealed prefix, only {@code get} of one key prints a value, and only with the private key. */
 @ClassTemplate
+@Tag("slow")
 final class SealingCommandsTest {
 
     @RegisterExtension

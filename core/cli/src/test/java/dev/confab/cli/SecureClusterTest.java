@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster with TLS and a secret, which lets in only commands that have both. */
+@Tag("slow")
 final class SecureClusterTest {
 
     private static final String PASSWORD = "changeit";

@@ -26,10 +26,12 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two tenants that have only tokens and a URL, set up by an administrator who has no more. */
+@Tag("slow")
 final class TenantCommandsTest {
 
     @TempDir

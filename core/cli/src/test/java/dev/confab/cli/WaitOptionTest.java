@@ -13,11 +13,13 @@ import dev.confab.watch.Watch;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.ClassTemplate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** With {@code --wait} the writer learns what the applications made of a value. */
 @ClassTemplate
+@Tag("slow")
 final class WaitOptionTest {
 
     @RegisterExtension

@@ -11,9 +11,11 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What Micrometer is told of a node. */
+@Tag("slow")
 final class ConfabMeterBinderTest {
 
     private final Confab confab = Confab.startInMemory();

@@ -10,9 +10,11 @@ import dev.confab.testing.Reachability;
 import dev.confab.watch.Watch;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a node tells of itself to whoever measures it. */
+@Tag("slow")
 final class ConfabMetricsTest {
 
     private final Confab confab =

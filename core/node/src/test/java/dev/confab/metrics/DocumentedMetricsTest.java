@@ -16,9 +16,11 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The manual, its alerts and the dashboard name the metrics that there are. */
+@Tag("slow")
 final class DocumentedMetricsTest {
 
     private static final Path DOCS = Path.of("../../docs");

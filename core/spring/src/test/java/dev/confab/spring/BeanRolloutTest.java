@@ -40,6 +40,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 
 /** An application beside a leader that is none. */
+@Tag("slow")
 final class BeanRolloutTest {
 
     private static final String NAMESPACE = "mail";

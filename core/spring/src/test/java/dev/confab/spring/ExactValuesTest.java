@@ -32,6 +32,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
 /** With {@code confab.exact-values}, any text can be stored so that all readers get it, and no value is run as code. */
+@Tag("slow")
 public final class ExactValuesTest {
 
     private static final long SEED = Long.getLong("confab.spring.seed", 58);
@@ -137,7 +138,6 @@ public final class ExactValuesTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldGiveEveryReaderAnyTextLiveAndAtAStart() {
         Random random = new Random(SEED);
         for (int start = 0; start < 10; start++) {

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.springframework.beans.BeansException;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -30,6 +31,7 @@ import org.springframework.core.env.StandardEnvironment;
  * After each of many random changes, every bean of the {@link Zoo} has what a fresh start gives it; if it cannot, or that start fails, it keeps its
  * values and the node says so. {@code -Dsimulation.seeds=100} tries more, {@code -Dsimulation.seed=7} one alone.
  */
+@Tag("slow")
 final class LiveEqualsFreshTest {
 
     private static final int STEPS = 25;

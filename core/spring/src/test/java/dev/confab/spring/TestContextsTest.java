@@ -9,6 +9,7 @@ import dev.confab.testing.LogCapture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestPropertySource;
 
 /** Loads the contexts of all kinds of tests. Only a node in memory ignores {@code confab.node}. */
+@Tag("slow")
 final class TestContextsTest {
 
     @ConfigurationProperties("pool")

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * inject.rounds}, {@code inject.burst}, {@code inject.seconds} (to heal), and the regular expressions {@code inject.threads} and {@code
  * inject.classes}. {@code -Dinject.verbose=true} also prints the errors of rounds that pass.
  */
+@Tag("slow")
 final class InjectedErrorsTest {
 
     private static final int ROUNDS = Integer.getInteger("inject.rounds", 3);

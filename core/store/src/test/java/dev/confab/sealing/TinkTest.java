@@ -21,10 +21,12 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The format as docs/reference/formats.md describes it, built on a second implementation of HPKE and on no code of ours. */
 @AccessesPartialKey
+@Tag("slow")
 class TinkTest {
 
     private static final String NAMESPACE = "prod/acmé";

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The manifests in {@code examples/kubernetes} fit Kubernetes' schema, and their parts fit each other. */
+@Tag("slow")
 final class ManifestsTest {
 
     private static final Manifest DEPLOYMENT = Manifest.read("deployment.yaml");

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.examples.ChildJvm;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The example as a newcomer runs it: a JVM without flags. */
+@Tag("slow")
 final class TypedSettingsTest {
 
     @Test

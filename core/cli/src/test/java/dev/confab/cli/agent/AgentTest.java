@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How an agent replaces a file, and what it does when that fails. The program is a log of what it has loaded. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("slow")
 final class AgentTest {
     private static final String TO = "to=~/conf";
     private static final String KEY = "key=conf";

@@ -30,12 +30,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The routes and parameters that the console relies on. Its pages are tested in {@code src/console/test}. */
+@Tag("slow")
 final class ConsoleRoutesTest extends SharedCluster {
 
     @Test

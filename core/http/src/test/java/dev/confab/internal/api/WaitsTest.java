@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The server of these tests has room for one wait, so the refusal of a second shows that the first has begun. */
+@Tag("slow")
 final class WaitsTest extends SharedCluster {
     private Path tokenFile;
     private FileTokens tokens;

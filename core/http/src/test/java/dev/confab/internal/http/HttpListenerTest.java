@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The server with clients that are slow, stalled or confused. */
+@Tag("slow")
 final class HttpListenerTest {
 
     private static final int LARGE_BYTES = 6 << 20;
@@ -150,7 +151,6 @@ final class HttpListenerTest {
 
     /** Linux would grow the send buffer to megabytes, and report no progress until a third of it is read. */
     @Test
-    @Tag("slow")
     void shouldKeepAClientThatReadsSlowlyButSteadily() throws IOException {
         start(Duration.ofSeconds(2), NEVER);
         Socket socket = send("GET /large HTTP/1.0\r\n\r\n");
@@ -280,7 +280,6 @@ final class HttpListenerTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldRefuseABodyThatStallsOrDoesNotEnd() throws IOException {
         start(NEVER);
         String chunk = "100000\r\n" + "x".repeat(1 << 20) + "\r\n";

@@ -10,9 +10,11 @@ import dev.confab.testing.CommitHistory;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With a thread that works when it is told to. */
+@Tag("slow")
 final class RecentChangesTest {
 
     private static final State STATE = CommitHistory.founded().state();

@@ -33,10 +33,12 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Past values are plaintext for a node with the key, and no text of any node has them. No key here is named like a secret. */
+@Tag("slow")
 final class SealedTextsTest {
 
     private static final TestSealKey KEY = TestSealKey.generate();

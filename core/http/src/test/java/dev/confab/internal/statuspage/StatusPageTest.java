@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The page of a running node, as clients see it. */
+@Tag("slow")
 final class StatusPageTest {
 
     private static final String BROWSER = "Accept: text/html,application/xhtml+xml";
@@ -296,7 +297,6 @@ final class StatusPageTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldStaySmallWithManyKeysAndLeadToTheRest() throws IOException {
         int port = FreePorts.port();
         try (Confab large = Confab.start(options(port).build()).awaitReady(TestCluster.PATIENCE)) {

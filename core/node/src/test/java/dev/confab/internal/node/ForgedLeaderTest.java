@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member that has gossiped its own address under the leader's name, and answers each write with "committed". */
+@Tag("slow")
 final class ForgedLeaderTest {
 
     private static final PeerId LEADER = PeerId.of("leader");

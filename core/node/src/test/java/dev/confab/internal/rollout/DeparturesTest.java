@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Holders that leave in order, and nodes that join. The audience is the application "web". */
+@Tag("slow")
 final class DeparturesTest {
 
     private static final Map<String, String> WEB = Map.of("application", "web");

@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three voters without labels, and three followers in each of eu, us and ap. */
+@Tag("slow")
 final class LabelStepsTest {
 
     private static final int STEP_SECONDS = SimulatedRollout.OBSERVED_SECONDS + 5;

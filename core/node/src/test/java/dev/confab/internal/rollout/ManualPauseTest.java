@@ -16,9 +16,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A user pauses while a leader of rules 3 has paused the rollout to replace a holder. */
+@Tag("slow")
 final class ManualPauseTest {
 
     private final SimulatedRollout fleet =

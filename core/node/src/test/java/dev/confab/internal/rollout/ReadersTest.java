@@ -14,9 +14,11 @@ import dev.confab.rollout.Step;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who is chosen, and whose evidence counts. Three voters and 20 followers listen to the whole namespace. */
+@Tag("slow")
 final class ReadersTest {
 
     private final SimulatedRollout fleet = new SimulatedRollout(3, 20, Audience.nodes(), Step.nodes(1), Step.nodes(2));

@@ -12,11 +12,13 @@ import dev.confab.rollout.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the leader and the preview make of nodes without READ. The certificate "orders" has it, "billing" does not. */
+@Tag("slow")
 final class RolloutAccessTest {
 
     private static final String ADVICE =

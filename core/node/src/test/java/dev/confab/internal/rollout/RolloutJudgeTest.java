@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three voters and 37 followers; each step is observed for a minute. */
+@Tag("slow")
 final class RolloutJudgeTest {
 
     private SimulatedRollout fleet =

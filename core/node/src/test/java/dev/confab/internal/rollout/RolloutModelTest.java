@@ -36,8 +36,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 
 /** Random writes and rollouts against plain maps: the state, what a node reads, its settings, and what its listeners add up to. */
+@Tag("slow")
 final class RolloutModelTest {
 
     private static final List<String> NAMESPACES = List.of("high", "low");

@@ -10,11 +10,13 @@ import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the leader and the preview make of nodes without the key of a sealed prefix. The three voters have none. */
+@Tag("slow")
 final class RolloutWithoutKeyTest {
 
     private SimulatedRollout fleet = create(Audience.nodes(), Step.percent(100));

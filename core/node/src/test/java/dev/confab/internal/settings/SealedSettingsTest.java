@@ -41,9 +41,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A setting has the plaintext of a sealed value or does not come to be, and no text that it produces has a secret in it. */
+@Tag("slow")
 final class SealedSettingsTest {
 
     private static final String SECRET = "hunter2";

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A token is accepted only as its issuer signed it, for this audience and while it is valid; all else is refused with a reason. */
+@Tag("slow")
 final class TokenVerifierTest {
 
     private static final JWK EC = newKey("ec");

@@ -20,9 +20,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code a} leads, {@code c} is dead, and {@code d} is invited for it, but does not answer where no test wants it. */
+@Tag("slow")
 final class VoterReconcilerTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The leader's reconciler in virtual time. Node {@code a21-x} runs in region a, in its zone 2, on host 1 of that zone. */
+@Tag("slow")
 final class VoterSpreadTest {
 
     private static final int PATIENCE = 10;

@@ -41,9 +41,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node whose writes can be held up on their way, and another whose writes cannot, over one ledger. */
+@Tag("slow")
 final class CheckedWritesTest {
 
     private static final Requester ALICE = new Requester("alice", "");

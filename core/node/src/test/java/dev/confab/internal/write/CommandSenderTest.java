@@ -41,11 +41,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command sender by itself: a route that the test answers, and time that the test advances. */
+@Tag("slow")
 final class CommandSenderTest {
 
     private static final Duration DEADLINE = Duration.ofSeconds(5);

@@ -35,9 +35,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever comes between the look and the commit, a sealed write is checked, encrypted to the present key, and keeps its order. */
+@Tag("slow")
 final class SealedWriteTest {
 
     private static final SealKey FIRST = TestSealKey.generate().key();

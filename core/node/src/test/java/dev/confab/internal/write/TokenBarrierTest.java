@@ -36,9 +36,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Proves that whoever waits for a token hears when it is so, when it cannot be said, and when it is too late; and nothing else. */
+@Tag("slow")
 final class TokenBarrierTest {
 
     private static final PeerId NODE = PeerId.of("node");

@@ -32,9 +32,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a writer tells whom, and when, where its replica lacks what was decided. */
+@Tag("slow")
 final class WriterTest {
 
     private static final PeerId NODE = PeerId.of("node");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class BucketStoreTest extends BackupStoreContract {
 
     private FakeS3 s3;
@@ -56,7 +57,6 @@ final class BucketStoreTest extends BackupStoreContract {
     }
 
     @Test
-    @Tag("slow")
     void shouldListAllPagesOrFail() throws IOException {
         s3.pageSize = 1;
         for (int i = 0; i <= BucketStore.PAGES_MAX; i++) {
@@ -105,7 +105,6 @@ final class BucketStoreTest extends BackupStoreContract {
     }
 
     @Test
-    @Tag("slow")
     void shouldReportIgnoredConditionsOnANodeThatOnlyJoins(@TempDir Path unused) {
         Pods pods = new Pods(unused);
         String backups = s3.newBackups();

@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A close against a bucket in which single uploads hang, and arrive later. */
 @Timeout(60)
+@Tag("slow")
 final class LastBackupTest {
 
     private static final PeerId NODE = PeerId.of("pod");
@@ -167,7 +168,6 @@ final class LastBackupTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldNotRepeatAnUploadOfTheValuesThatIsSlowButOnTime() {
         AtomicInteger attempts = new AtomicInteger();
         store.link = (bytes, upload) -> {

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Consistency: whatever a node can be asked, it tells as it was. Liveness: once the faults stop, every node reaches back as far as the one
  * that was there all the time.
  */
+@Tag("slow")
 class BackfillSimulationTest {
 
     private static final int NODES = 5;

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node's copy on disk together with the commits behind it, across restarts, also by a release that knows the copy only. */
+@Tag("slow")
 class CommitReplayTest {
 
     private static final String ORDERS = "prod/orders";
@@ -133,7 +134,6 @@ class CommitReplayTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldKeepWhatFollowsTheCopyHoweverMuchIsCommittedWhileItPauses() {
         // given
         start(HistoryOptions.DEFAULT.commits(3));
@@ -199,7 +199,6 @@ class CommitReplayTest {
 
     @ParameterizedTest
     @MethodSource("histories")
-    @Tag("slow")
     void shouldRestartAtTheCopyOrLaterWhenCommitsWereWrittenAheadOfIt(HistoryOptions options) {
         Random random = new Random(59);
         start(options);
@@ -253,7 +252,6 @@ class CommitReplayTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldNotFillTheDiskWithWhatFollowsACopyThatCannotBeWrittenAnew() throws IOException {
         // given
         start(HistoryOptions.DEFAULT.commits(3));

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows by thousands of random operations that every read of the history equals a list of maps, whatever becomes of the disk. */
+@Tag("slow")
 class HistoryModelTest {
 
     private static final int STEPS = 1_000;
@@ -70,7 +71,6 @@ class HistoryModelTest {
 
     @ParameterizedTest
     @ValueSource(longs = {3})
-    @Tag("slow")
     void shouldEqualAListOfMapsWhereTheOldestIsDropped(long seed) {
         // given
         random = new Random(seed);
@@ -111,7 +111,6 @@ class HistoryModelTest {
 
     @ParameterizedTest
     @ValueSource(longs = {8, 9})
-    @Tag("slow")
     void shouldEqualAListOfMapsInAFewSmallFiles(long seed) {
         // given
         random = new Random(seed);
@@ -131,7 +130,6 @@ class HistoryModelTest {
 
     @ParameterizedTest
     @ValueSource(longs = {11, 12})
-    @Tag("slow")
     void shouldNeverTellWhatWasNotSoWhateverHappensToItsFiles(long seed) throws IOException {
         // given
         random = new Random(seed);

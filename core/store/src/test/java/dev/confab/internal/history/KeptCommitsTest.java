@@ -23,10 +23,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A commit that is within the bounds, and on any node's disk, is never given up because of a snapshot. */
+@Tag("slow")
 final class KeptCommitsTest {
 
     private static final String ORDERS = "prod/orders";

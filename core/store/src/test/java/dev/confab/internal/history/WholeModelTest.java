@@ -44,6 +44,7 @@ import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
  * machine saved and restored and the history started again in between. After each step all that can be read is compared, at a past
  * revision too, and how far back it can be read.
  */
+@Tag("slow")
 class WholeModelTest {
 
     /** Each restart reads all commits so far, so many short runs cost less than a long one. */

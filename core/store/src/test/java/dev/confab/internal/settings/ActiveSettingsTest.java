@@ -28,9 +28,11 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Settings that are made for each use neither fail nor add up, and no other setting notices. */
+@Tag("slow")
 final class ActiveSettingsTest {
 
     private static final Layers SHOP = Layers.of("prod/shop");

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes with copies of one file each, in virtual time: they publish once, and come to rest. */
+@Tag("slow")
 final class SeveralFollowersTest {
 
     private static final String ORDERS = "prod/acme/orders";

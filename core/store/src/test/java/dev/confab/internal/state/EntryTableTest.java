@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class EntryTableTest {
 
     @SeededTest(4)
@@ -103,7 +104,6 @@ class EntryTableTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldGrowAndShrinkWithoutLosingAKey() {
         // given
         Map<String, VersionedValue> all = new HashMap<>();

@@ -39,9 +39,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever a tenant does within its grants and its quota, the others can write and an administrator can revoke. */
+@Tag("slow")
 final class TenantsTest {
 
     private static final Caller ROOT = Caller.ofCertificate("voter", true);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class JsonSchemaTest {
 
     private static final String MEGABYTE = "[" + "1,".repeat(500_000) + "1]";
@@ -166,7 +167,6 @@ class JsonSchemaTest {
 
     /** Proves that a document of two kilobytes which asks 2^39 times is cut off, for names as well. */
     @Test
-    @Tag("slow")
     void shouldGiveUpOnASchemaThatAsksTooOften() {
         String doubling = "{\"$defs\":{\"d0\":{}"
                 + IntStream.range(1, 40)
@@ -200,7 +200,6 @@ class JsonSchemaTest {
 
     /** Proves that the library's own expressions are not used: one of these would try for years. */
     @Test
-    @Tag("slow")
     void shouldGiveUpOnAnExpressionThatTriesTooManyWays() {
         String text = "a".repeat(60) + "b";
         for (String schema : List.of(
@@ -218,7 +217,6 @@ class JsonSchemaTest {
 
     /** Proves that many expressions on many names end, also where none of them looks at a character. */
     @Test
-    @Tag("slow")
     void shouldGiveUpOnTooManyExpressionsForTooManyNames() {
         String patterns = IntStream.range(0, 1_000)
                 .mapToObj(i -> "\"(?!)%d\": true".formatted(i))
@@ -234,7 +232,6 @@ class JsonSchemaTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldJudgeAValueOfAMegabyteOrGiveUp() {
         assertThat(JsonDocument.of("{\"items\": {\"type\": \"integer\"}}").faultsOf(MEGABYTE, budget))
                 .isEmpty();
@@ -261,7 +258,6 @@ class JsonSchemaTest {
 
     /** Proves that a keyword with many parts counts as many: each of these fits everything. */
     @Test
-    @Tag("slow")
     void shouldGiveUpOnAKeywordOfManyParts() {
         String parts = "[" + "true,".repeat(11_999) + "true]";
 

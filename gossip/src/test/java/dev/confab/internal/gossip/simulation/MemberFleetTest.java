@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * Proves what a fleet as a whole does: it finds its dead and nobody else, heals, and costs little. {@code
  * -Dsimulation.fleet=2000} runs it with that many nodes.
  */
+@Tag("slow")
 class MemberFleetTest {
 
     private static final int NODES = Integer.getInteger("simulation.fleet", 100);
@@ -110,7 +111,6 @@ class MemberFleetTest {
 
     /** A fleet that was cut in two for an hour grows together by itself. */
     @Test
-    @Tag("slow")
     void shouldGrowTogetherAfterAPartitionOfAnHour() {
         Seeds.each(1, seed -> {
             // given all seeds on one side

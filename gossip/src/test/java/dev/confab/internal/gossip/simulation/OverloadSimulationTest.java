@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * A node that is short of processor time makes no more work for itself or others, and two minutes after a shortage the fleet costs what it
  * did before. See {@link Processor} for the costs.
  */
+@Tag("slow")
 final class OverloadSimulationTest {
 
     /** 400 nodes on two cores. An idle node needs an eighth of that. */

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.fixtures.SeededTest;
 import java.time.Duration;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All of gossip together: who is there is found out by the nodes themselves, and the tree is built from that. */
+@Tag("slow")
 final class WholeFleetTest {
 
     private static final int SIZE = 60;

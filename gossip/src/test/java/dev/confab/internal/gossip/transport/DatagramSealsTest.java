@@ -7,8 +7,10 @@ import dev.confab.gossip.wire.Address;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class DatagramSealsTest {
 
     private static final Address A = new Address("127.0.0.1", 7600);

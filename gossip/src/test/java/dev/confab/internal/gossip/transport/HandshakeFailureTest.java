@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both ends of a connection name the cause of its failure. A side is written as its certificate, key and authority. */
+@Tag("slow")
 final class HandshakeFailureTest {
 
     private static final Duration LONG = Duration.ofSeconds(20);

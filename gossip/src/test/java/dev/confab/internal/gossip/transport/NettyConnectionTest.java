@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What only sockets have: ports, threads, names, silence. */
 @Timeout(30)
+@Tag("slow")
 class NettyConnectionTest {
 
     private static final Address ANYWHERE = new Address("0.0.0.0", 0);
@@ -191,7 +192,6 @@ class NettyConnectionTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldKeepAnIdleConnection() {
         // given: pings are due every 2 s, and b waits 3 s
         Transport a = start(TestTimeouts.withSilenceMax(options("a"), Duration.ofSeconds(1)));

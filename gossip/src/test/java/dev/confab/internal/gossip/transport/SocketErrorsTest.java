@@ -12,8 +12,10 @@ import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class SocketErrorsTest {
 
     /** The other JVM gets Chinese texts if the C library has translations (Debian's libc-l10n), and English ones otherwise. */

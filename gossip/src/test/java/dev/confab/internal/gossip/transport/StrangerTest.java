@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A stranger costs his own connection and one line in the log, nothing else. */
 @Timeout(120)
+@Tag("slow")
 class StrangerTest {
 
     private static final Hello HELLO =
@@ -172,7 +173,6 @@ class StrangerTest {
 
     /** Proves that whoever opens connections and says nothing keeps no node out, fills no memory and no log. */
     @Test
-    @Tag("slow")
     void shouldServeItsFriendsWhileTenThousandOpenConnectionsAndSayNothing() throws IOException {
         TransportLimits limits = TestLimits.withConnectionsMax(400, 400);
         Deque<SocketChannel> silent = new ArrayDeque<>();

@@ -32,10 +32,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The guards around the real engine, each defect shown beside its guard: should the engine ever lose one, the guard can go. */
+@Tag("slow")
 final class RaftGuardsTest {
 
     private static final MemberId STRANGER = MemberId.from("x");

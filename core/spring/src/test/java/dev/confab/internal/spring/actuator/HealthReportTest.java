@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What makes a node healthy. */
+@Tag("slow")
 final class HealthReportTest {
 
     @RegisterExtension
     final TestCluster cluster = TestCluster.ofThree();
 
     @Test
-    @Tag("slow")
     void shouldBeUpWhenTheOtherVotersAreLost() {
         // given
         Confab survivor = cluster.node(2);

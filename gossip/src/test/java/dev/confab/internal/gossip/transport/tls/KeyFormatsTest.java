@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the usual tools write is read; anything else gets an error that names the file. */
+@Tag("slow")
 final class KeyFormatsTest {
 
     private static final char[] PASSWORD = "changeit".toCharArray();
@@ -53,7 +54,6 @@ final class KeyFormatsTest {
         "ed25519, PRIVATE KEY, genpkey -algorithm ed25519 -out ed25519.key",
         "pss, PRIVATE KEY, genpkey -algorithm rsa-pss -out pss.key"
     })
-    @Tag("slow")
     void shouldConnectWithAKeyOfEachKind(String name, String label, String command) {
         Tls tls = openssl.run(command).node(name, "ca", -1, 100).tls(name, name, "ca");
         assertThat(openssl.read(name + ".key")).startsWith("-----BEGIN " + label);

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Expiry and renewal, in virtual time. */
+@Tag("slow")
 final class NodeCertificatesTest {
 
     @TempDir
@@ -238,7 +239,6 @@ final class NodeCertificatesTest {
 
     /** Proves that what is in use always works, in whichever order and in whichever pieces the files are written. */
     @Test
-    @Tag("slow")
     void shouldNeverUseFilesThatDoNotWork() {
         NodeCertificates certificates = start("old", "ca.pem");
         List<String> names = List.of("old", "new", "expired", "of-ending");
