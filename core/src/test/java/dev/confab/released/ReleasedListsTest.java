@@ -16,18 +16,28 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** This build reads the lists, the order of keys and the history with a hole that release 0.5.0 wrote. */
+/** This build reads the lists, the order of keys and the history with a hole that a release wrote. */
+@ParameterizedClass
+@ValueSource(strings = {"0.5.0", "0.6.0"})
+@Tag("slow")
 final class ReleasedListsTest {
+
+    @Parameter
+    private String release = "";
 
     @TempDir
     private Path home;
 
     @BeforeEach
     void unpack() throws IOException {
-        ReleasedFiles.unpack(new ReleasedFiles("0.5.0").open("lists.zip"), home);
+        ReleasedFiles.unpack(new ReleasedFiles(release).open("lists.zip"), home);
     }
 
     @Test

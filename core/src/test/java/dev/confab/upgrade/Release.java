@@ -25,25 +25,35 @@ import java.util.stream.Stream;
  */
 record Release(String name, String classPath) {
 
-    /** Whether the releases between the oldest and the newest are tested too. */
+    /** Whether the releases before the newest are tested too. */
     static final boolean ARE_ALL_TESTED = Boolean.getBoolean("confab.releases.all");
 
     /** The versions that cannot vote under the newest rules. */
     static final List<String> WITH_OLDER_RULES = List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0");
 
     /** By which the folders of released jars are named; {@code .ci/earlier-releases} has the same. */
-    private static final Map<String, String> COMMITS =
-            Map.of("0.1.0", "0030dca", "0.2.0", "aeda920", "0.3.0", "dafa3a5", "0.4.0", "0ef97a9", "0.5.0", "d642bbe");
+    private static final Map<String, String> COMMITS = Map.of(
+            "0.1.0",
+            "0030dca",
+            "0.2.0",
+            "aeda920",
+            "0.3.0",
+            "dafa3a5",
+            "0.4.0",
+            "0ef97a9",
+            "0.5.0",
+            "d642bbe",
+            "0.6.0",
+            "9a497a5a");
 
-    private static final String OLDEST = "0.1.0";
-    private static final String NEWEST = "0.5.0";
+    private static final String NEWEST = "0.6.0";
 
     private static final List<Class<?>> ONE_OF_EACH_MODULE =
             List.of(Discovery.class, Limit.class, Ledger.class, Confab.class, HttpFrontEnds.class, Live.class);
 
-    /** The oldest and the newest released version, or all if {@link #ARE_ALL_TESTED}. */
+    /** The newest released version, or all if {@link #ARE_ALL_TESTED}. */
     static Stream<String> versions() {
-        return ARE_ALL_TESTED ? COMMITS.keySet().stream().sorted() : Stream.of(OLDEST, NEWEST);
+        return ARE_ALL_TESTED ? COMMITS.keySet().stream().sorted() : Stream.of(NEWEST);
     }
 
     /** What this test runs with. */
