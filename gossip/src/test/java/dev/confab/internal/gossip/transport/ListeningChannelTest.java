@@ -1,10 +1,13 @@
 package dev.confab.internal.gossip.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.confab.internal.supervision.Supervisor;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +24,9 @@ final class ListeningChannelTest {
         ListeningChannel port = new ListeningChannel(supervisor.watch("the network thread")::failed);
         try (LogCapture log = new LogCapture()) {
             loop.register(port).sync();
+            // The port accepts again after its pause, which an unbound one cannot.
+            port.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                    .sync();
 
             for (int i = 0; i < 300; i++) {
                 loop.submit(() -> port.pipeline().fireExceptionCaught(new IOException(systemText)))
@@ -28,6 +34,7 @@ final class ListeningChannelTest {
                 nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(100));
                 supervisor.repair();
             }
+            await().until(() -> port.config().isAutoRead());
 
             assertThat(log.lines())
                     .filteredOn(line -> line.contains("WARN") || line.contains("ERROR"))
