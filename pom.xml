@@ -38,7 +38,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
 
     <!-- What we run on. -->
     <atomix.version>3.1.12</atomix.version>
@@ -52,14 +52,14 @@
     <jspecify.version>1.0.1</jspecify.version>
     <kryo4.version>4.0.3</kryo4.version>
     <kryo5.version>5.6.2</kryo5.version>
-    <netty.version>4.2.20.Final</netty.version>
-    <micrometer.version>1.16.8</micrometer.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <micrometer.version>1.16.10</micrometer.version>
     <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
     <objenesis.version>3.6</objenesis.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
 
     <!-- What we build and test with. -->
     <asm.version>9.10.1</asm.version>
@@ -68,15 +68,18 @@
     <error-prone.version>2.53.0</error-prone.version>
     <fabric8.version>8.0.0</fabric8.version>
     <jmh.version>1.37</jmh.version>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <nullaway.version>0.14.4</nullaway.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <spring-framework.version>7.1.0</spring-framework.version>
+    <spring-framework.version>7.1.1</spring-framework.version>
     <tink.version>1.24.0</tink.version>
 
     <!-- What mvn test runs; docs/internals/testing.md explains the tags. -->
     <confab.tests>!(slow | system | alone | soak)</confab.tests>
+    <confab.tests.phase>test</confab.tests.phase>
     <simulation.seeds>1</simulation.seeds>
+    <!-- What mvn verify adds. -->
+    <confab.tests.slow>slow | seeded</confab.tests.slow>
     <confab.tests.slow.phase>integration-test</confab.tests.slow.phase>
     <confab.tests.log-to-files>true</confab.tests.log-to-files>
     <!-- Each JVM loads and compiles the same code again, so a module takes more only if its clusters wait, or its tests compute much. -->
@@ -94,6 +97,9 @@
 
     <!-- Set by the modules whose classes are rewritten, see CONTRIBUTING.md. -->
     <confab.desugar.phase>none</confab.desugar.phase>
+
+    <!-- Set by a module that compiles test sources of another: their pattern, from the root. -->
+    <confab.tests.borrowed/>
 
     <confab.javadoc.sources>${project.basedir}/src/main/java</confab.javadoc.sources>
 
@@ -430,6 +436,8 @@
           <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
+            <!-- The execution outdated-classes decides what is compiled again. -->
+            <useIncrementalCompilation>false</useIncrementalCompilation>
             <compilerArgs>
               <arg>-Xlint:all,-processing</arg>
               <arg>-Werror</arg>
@@ -457,6 +465,7 @@
           <executions>
             <execution>
               <id>default-test</id>
+              <phase>${confab.tests.phase}</phase>
               <configuration>
                 <groups>${confab.tests}</groups>
                 <systemPropertyVariables>
@@ -471,7 +480,7 @@
                 <goal>test</goal>
               </goals>
               <configuration>
-                <groups>(slow | seeded) &amp; !(system | alone | soak)</groups>
+                <groups>(${confab.tests.slow}) &amp; !(system | alone | soak)</groups>
                 <reportNameSuffix>slow</reportNameSuffix>
               </configuration>
             </execution>
@@ -578,14 +587,28 @@
                     </filterchain>
                   </loadresource>
                   <replaceregexp match="^  &quot;components&quot; : \[$" flags="m" replace="\0${bundled}" encoding="UTF-8">
-                    <fileset dir="${project.build.outputDirectory}" includes="META-INF/sbom/*.json"/>
+                    <fileset dir="${project.build.outputDirectory}" includes="META-INF/sbom/*.json" erroronmissingdir="false"/>
                   </replaceregexp>
+                </target>
+              </configuration>
+            </execution>
+            <execution>
+              <!-- ModiTect leaves a jar with the mode of its temporary file, 0600. -->
+              <id>readable-jar</id>
+              <phase>package</phase>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <configuration>
+                <target>
+                  <chmod perm="644" dir="${project.build.directory}" includes="*.jar"/>
                 </target>
               </configuration>
             </execution>
           </executions>
         </plugin>
         <plugin>
+          <!-- It dates a jar's entries in the JVM's time zone, which .mvn/jvm.config therefore fixes. -->
           <groupId>org.moditect</groupId>
           <artifactId>moditect-maven-plugin</artifactId>
           <version>1.3.0.Final</version>
@@ -680,6 +703,27 @@
               <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath
                 "${maven.multiModuleProjectDirectory}/gossip/src/build/java/dev/confab/build/Desugar.java"
                 "${project.build.outputDirectory}"</commandlineArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <?m2e ignore?>
+            <id>outdated-classes</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.main.skip}</skip>
+              <target>
+                <property name="root" location="${maven.multiModuleProjectDirectory}"/>
+                <ant antfile="${root}/gossip/src/build/outdated-classes.xml" inheritRefs="true"/>
+              </target>
             </configuration>
           </execution>
         </executions>
@@ -1003,6 +1047,73 @@
                 </goals>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- With the profile release: signs, and deploys to the Central Portal, where the owner then publishes. See CONTRIBUTING.md. -->
+      <id>central</id>
+      <properties>
+        <!-- Modules that are not published set the first one, which neither plugin reads itself. -->
+        <maven.deploy.skip>false</maven.deploy.skip>
+        <gpg.skip>${maven.deploy.skip}</gpg.skip>
+        <skipPublishing>${maven.deploy.skip}</skipPublishing>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Central would find these missing only after the upload. -->
+                <id>central-requirements</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireActiveProfile>
+                      <profiles>release</profiles>
+                      <message>Maven Central requires javadoc; use -Prelease,central</message>
+                    </requireActiveProfile>
+                    <requireProperty>
+                      <property>project.url</property>
+                      <message>Maven Central requires the project's home page; add url to pom.xml</message>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>project.scm.url</property>
+                      <message>Maven Central requires the repository; add scm with url and connection to pom.xml</message>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>project.developers[0].name</property>
+                      <message>Maven Central requires a developer; add developers with name and email to pom.xml</message>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>sign</id>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.sonatype.central</groupId>
+            <artifactId>central-publishing-maven-plugin</artifactId>
+            <version>0.12.0</version>
+            <extensions>true</extensions>
           </plugin>
         </plugins>
       </build>
