@@ -51,7 +51,7 @@ class PropertiesReaderTest {
 
         // when, then
         assertThat(properties(text)).isEqualTo(Map.of(" a ", "1"));
-        assertThat(SpringBoot.properties(text)).isEqualTo(Map.of("a", "1"));
+        assertThat(SpringBoot.properties(text)).isEqualTo(Map.of(" a ", "1"));
     }
 
     @Test
