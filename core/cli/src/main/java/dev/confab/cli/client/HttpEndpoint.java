@@ -28,6 +28,7 @@ import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -67,6 +68,9 @@ public final class HttpEndpoint implements Endpoint {
         this.credential = TokenSource.require(settings);
         HttpClient.Builder builder =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout);
+        if (this.url.toLowerCase(Locale.ROOT).startsWith("http://")) { // no redirect is followed, so none leads to TLS
+            builder.sslContext(new NoTlsContext());
+        }
         settings.find("url-authority").ifPresent(file -> builder.sslContext(trusting(Path.of(file))));
         this.client = builder.build();
     }
