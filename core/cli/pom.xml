@@ -145,10 +145,6 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
@@ -242,10 +238,64 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Takes the archive's licences and completion from that jar, so it comes after the shade plugin. -->
+            <id>archive-files</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="cli.jar" location="${project.build.directory}/${project.build.finalName}-cli.jar"/>
+                <property name="cli.files" location="${project.build.directory}/archive-files"/>
+                <delete dir="${cli.files}"/>
+                <unzip src="${cli.jar}" dest="${cli.files}/licenses">
+                  <patternset includes="META-INF/licenses/*.txt META-INF/*-LICENSE"/>
+                  <flattenmapper/>
+                </unzip>
+                <mkdir dir="${cli.files}/completion"/>
+                <java classname="dev.confab.cli.CompletionScript" classpath="${cli.jar}" fork="true" failonerror="true">
+                  <arg file="${cli.files}/completion/confab.bash"/>
+                </java>
+                <copy file="${cli.jar}" tofile="${cli.files}/lib/confab-cli.jar"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <version>3.7.1</version>
+        <executions>
+          <execution>
+            <id>archive</id>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/archive/assembly.xml</descriptor>
+              </descriptors>
+              <finalName>confab-${project.version}</finalName>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
             <confab.cli.jar>${project.build.directory}/${project.build.finalName}-cli.jar</confab.cli.jar>
+            <confab.cli.archive>${project.build.directory}/confab-${project.version}.tar.gz</confab.cli.archive>
+            <confab.cli.version>${project.version}</confab.cli.version>
           </systemPropertyVariables>
         </configuration>
       </plugin>

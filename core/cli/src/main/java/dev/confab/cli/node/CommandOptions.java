@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 /** The options of a node, from the flags, the environment and the file of a command. Confined to one thread. */
 public final class CommandOptions implements OptionSource {
 
-    /** The folded names that only other commands read, and the variables of a Kubernetes service whose name begins with confab. */
+    /** The folded names that only other commands or the launcher read, and the variables of a Kubernetes service whose name begins with confab. */
     private static final Pattern FOREIGN = Pattern.compile(
-            "confab(config|token(file|command)?|keyfile\\d*|url(authority)?|.*port(\\d+(tcp|udp).*)?|.*service(host|port).*)");
+            "confab(config|javaopts|token(file|command)?|keyfile\\d*|url(authority)?|.*port(\\d+(tcp|udp).*)?|.*service(host|port).*)");
 
     private final ConnectionSettings settings;
     private final Set<String> read = new HashSet<>();
