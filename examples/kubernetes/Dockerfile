@@ -3,10 +3,10 @@
 #   mvn -q -pl core/cli -am clean package -DskipTests
 #   docker build -f examples/kubernetes/Dockerfile -t registry.example.com/confab:0.7.0 core/cli/target
 FROM eclipse-temurin:25-jre
-COPY confab-cli-*-cli.jar /usr/local/lib/confab-cli.jar
-# A script, so that `kubectl exec POD -- confab status` works. With exec, the JVM gets SIGTERM and a voter hands its vote over.
-RUN printf '#!/bin/sh\nexec java -jar /usr/local/lib/confab-cli.jar "$@"\n' > /usr/local/bin/confab \
-    && chmod 755 /usr/local/bin/confab && chmod 644 /usr/local/lib/confab-cli.jar
+ADD confab-*.tar.gz /opt/
+# On the PATH, so that `kubectl exec POD -- confab status` works. The launcher uses exec: the JVM gets SIGTERM, and a voter hands its vote over.
+RUN ln -s /opt/confab-*/bin/confab /usr/local/bin/confab \
+    && ln -s /opt/confab-*/lib/confab-cli.jar /usr/local/lib/confab-cli.jar
 # A number, because runAsNonRoot cannot check a name.
 USER 1000
 EXPOSE 7600 7680
