@@ -19,6 +19,7 @@
     <confab.module>dev.confab.cli</confab.module>
     <confab.desugar.phase>process-test-classes</confab.desugar.phase>
     <confab.tests.forks>3</confab.tests.forks>
+    <confab.tests.borrowed>core/src/test/java/**</confab.tests.borrowed>
   </properties>
 
   <dependencies>
