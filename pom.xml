@@ -579,7 +579,7 @@
                     <concat>
                       <union>
                         <file file="${maven.multiModuleProjectDirectory}/core/src/sbom/bundled.jsonl"/>
-                        <file file="${project.basedir}/src/sbom/bundled.jsonl"/>
+                        <fileset dir="${project.basedir}" includes="src/sbom/bundled.jsonl"/>
                       </union>
                     </concat>
                     <filterchain>
