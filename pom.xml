@@ -974,6 +974,7 @@
                 </goals>
                 <configuration>
                   <!-- Also what is compiled already. -->
+                  <useIncrementalCompilation>true</useIncrementalCompilation>
                   <staleMillis>-2147483648</staleMillis>
                   <fork>true</fork>
                   <compilerArgument>-Xplugin:ErrorProne -XepExcludedPaths:.*/(${confab.unchecked}|target/generated-sources/.*) -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked</compilerArgument>

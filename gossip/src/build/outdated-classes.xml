@@ -23,6 +23,8 @@
       <condition property="@{kind}.current">
         <and>
           <available file="target/@{kind}.changed"/>
+          <!-- The same modules as last time: installed ones may be older than those of this tree. -->
+          <resourcecontains resource="${basedir}/target/@{kind}.changed" substring="[${@{kind}.modules}]"/>
           <resourcecount count="0">
             <restrict>
               <resources>
@@ -45,7 +47,7 @@
         <delete>
           <fileset dir="target" includes="@{outputs}"/>
         </delete>
-        <touch file="target/@{kind}.changed" verbose="false"/>
+        <echo file="target/@{kind}.changed" message="[${@{kind}.modules}]"/>
       </sequential>
     </sequential>
   </macrodef>
