@@ -7,37 +7,25 @@ import dev.confab.internal.format.PropertiesWriter;
 import dev.confab.internal.format.YamlWriter;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.replica.LayeredValues;
-import dev.confab.internal.schema.Schema;
-import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.settings.ResolvedText;
-import dev.confab.schema.KeyRule;
-import dev.confab.schema.ValueKind;
 import dev.confab.sealing.SealedException;
-import java.math.BigDecimal;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** What one file is to hold at one revision. Used once. */
 final class FileContent {
-    /** Numbers that survive a round trip through a double, and print without an exponent. */
-    private static final Pattern CANONICAL_NUMBER =
-            Pattern.compile("(?=.{1,15}$)(?!-0$|-?0\\.0{6})-?(0|[1-9][0-9]*)(\\.[0-9]*[1-9])?");
-
     private final LayeredValues values;
-    private final List<Schema> schemas;
+    private final ValueTypes types;
     private final Set<String> keysRead = new HashSet<>();
     private @Nullable String secretKey;
 
     FileContent(LayeredValues values) {
         this.values = values;
-        this.schemas =
-                values.namespaces().stream().map(values.state()::schemaOf).toList();
+        this.types = new ValueTypes(values);
     }
 
     /** @throws RejectedException if the key has no value that this node can use */
@@ -59,7 +47,7 @@ final class FileContent {
             if (format == ConfigFormat.PROPERTIES) {
                 flat.put(key, found.text());
             } else {
-                tree.add(key, quoteAll || found.isSecret() ? found.text() : typed(key, found.text()));
+                tree.add(key, quoteAll ? found.text() : typed(key, found));
             }
         }
         return (switch (format) {
@@ -92,31 +80,7 @@ final class FileContent {
         return found;
     }
 
-    /** The rule of the highest layer that names a type counts. */
-    private Object typed(String key, String text) {
-        if (text.isEmpty() && schemas.stream().anyMatch(schema -> schema.listRuleFor(key) != null)) {
-            return List.of();
-        }
-        ValueKind kind = schemas.stream()
-                .flatMap(schema -> schema.rulesFor(key, Spellings.ALL).stream())
-                .filter(rule -> !rule.target().endsWith(Schema.WHOLE_LIST))
-                .map(KeyRule::type)
-                .min(Comparator.comparing(ValueKind.STRING::equals))
-                .orElseGet(() -> guess(text));
-        if (!kind.accepts(text)) {
-            throw new RejectedException(key, "expected " + kind.expected() + ", as the schema of a layer says");
-        }
-        return switch (kind) {
-            case BOOLEAN -> Boolean.valueOf(text.trim());
-            case INTEGER, DECIMAL -> new BigDecimal(text.trim());
-            default -> text;
-        };
-    }
-
-    private static ValueKind guess(String text) {
-        if (text.equals("true") || text.equals("false")) {
-            return ValueKind.BOOLEAN;
-        }
-        return CANONICAL_NUMBER.matcher(text).matches() ? ValueKind.DECIMAL : ValueKind.STRING;
+    private Object typed(String key, ResolvedText found) {
+        return found.isSecret() ? types.byRuleOnly(key, found.text()) : types.of(key, found.text());
     }
 }
