@@ -28,7 +28,7 @@ public final class SettingFlags {
 
     /** Returns the name of a setting's option: {@code --tls-key} for {@code tls.key}, {@code --to} for {@code agent.files.to}. */
     public static String nameOf(String setting) {
-        return "--" + setting.replace("agent.files.", "").replace('.', '-');
+        return "--" + setting.replaceFirst("^agent\\.(files\\.)?", "").replace('.', '-');
     }
 
     /** Adds an option that takes a text. */

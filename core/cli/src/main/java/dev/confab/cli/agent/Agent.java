@@ -8,7 +8,6 @@ import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.Layers;
-import dev.confab.internal.settings.BeanRejections.Failure;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.watch.Delivery;
 import dev.confab.watch.Listener;
@@ -21,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
@@ -31,10 +31,9 @@ final class Agent implements BeanContainer, AutoCloseable {
     /** After a file was replaced, so that a burst of changes causes few reloads. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /** A failure may be temporary, as with a full disk. The delay doubles, since reloads are disruptive. */
-    private static final Duration RETRY_MIN = Duration.ofSeconds(2);
+    /** How often the files are compared with the disk. A watch would miss changes on network volumes, and end with its directory. */
+    private static final Duration COMPARE_INTERVAL = Duration.ofSeconds(15);
 
-    private static final Duration RETRY_MAX = Duration.ofHours(1);
     private static final Duration CLOSE_MAX = Duration.ofSeconds(5);
 
     private final ScheduledExecutorService thread =
@@ -43,24 +42,32 @@ final class Agent implements BeanContainer, AutoCloseable {
     private final LayeredMap layers;
     private final LayeredView view;
     private final List<ManagedFile> files;
-    private long pauseEndNanos = System.nanoTime(); // this and the next two are confined to the thread
-    private long retryMillis;
-    private Future<?> retry = CompletableFuture.completedFuture(null);
+    private final List<FileGroup> groups;
+    private final Duration splay;
+    private final RandomGenerator random;
+    private long pauseEndNanos = System.nanoTime(); // this and the next are confined to the thread
+    private Future<?> timer = CompletableFuture.completedFuture(null);
     private volatile boolean isStarted;
     private volatile boolean isReady;
 
-    Agent(Confab confab, String namespace, List<ManagedFile> files) {
+    /** @throws IllegalArgumentException if a file has chosen a layer that the namespace does not have */
+    Agent(Confab confab, AgentSettings settings, RandomGenerator random) {
         this.reads = NodeAccess.CONFAB.get().node(confab).reads();
-        this.layers = confab.layered(namespace.split("/", -1));
+        this.layers = confab.layered(settings.namespace().split("/", -1));
         this.view = reads.views().of(new Layers(List.of(), layers.namespaces()));
-        this.files = files;
+        this.files = settings.files();
+        this.groups = FileGroup.of(files, settings.checkDirectories(), System::nanoTime);
+        this.splay = settings.splay();
+        this.random = random;
+        files.forEach(file -> file.requireLayersAmong(layers.namespaces()));
+        settings.checkDirectories().deleteLeftovers();
         reads.beans().add(this);
     }
 
     /** Updates the files now and after each change. */
     void follow() {
         Watch watch = Watch.namespace().mode(Delivery.LATEST).on(thread);
-        Listener listener = event -> updateAndRetry(false);
+        Listener listener = event -> runAndSetTimer(this::update);
         layers.listen(watch.withPresent(), listener);
         for (String layer : layers.namespaces()) {
             Stream.of(SystemNamespaces.order(layer), SystemNamespaces.schema(layer), SystemNamespaces.sealRecord(layer))
@@ -68,43 +75,62 @@ final class Agent implements BeanContainer, AutoCloseable {
         }
     }
 
-    private void updateAndRetry(boolean isRetry) {
+    private interface Task {
+        void run() throws InterruptedException;
+    }
+
+    private void runAndSetTimer(Task task) {
         try {
-            if (update(isRetry)) {
-                retry.cancel(false);
-                retryMillis = isRetry ? Math.min(2 * retryMillis, RETRY_MAX.toMillis()) : RETRY_MIN.toMillis();
-                if (isAnyRejected()) {
-                    retry = thread.schedule(() -> updateAndRetry(true), retryMillis, TimeUnit.MILLISECONDS);
-                }
-            }
+            task.run();
+            long delayNanos =
+                    groups.stream().mapToLong(FileGroup::nanosUntilRetry).reduce(COMPARE_INTERVAL.toNanos(), Math::min);
+            timer.cancel(false);
+            timer = thread.schedule(() -> runAndSetTimer(this::install), delayNanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the agent is closing
         }
     }
 
-    /** Gives the files the present values. Returns whether it has tried to install any. */
-    boolean update(boolean isRetry) throws InterruptedException {
+    /** Gives the files the present values. */
+    void update() throws InterruptedException {
         TimeUnit.NANOSECONDS.sleep(pauseEndNanos - System.nanoTime());
+        if (render() && isStarted && !splay.isZero()) {
+            TimeUnit.NANOSECONDS.sleep(random.nextLong(splay.toNanos()));
+            render(); // the change may have been taken back meanwhile
+        }
+        install();
+    }
+
+    /** Returns whether any content has changed. */
+    private boolean render() {
         LayeredValues values = view.present();
-        boolean hasTried = false;
-        for (FileGroup group : FileGroup.of(files)) {
-            hasTried |= group.update(values, isRetry || !isStarted);
+        boolean hasChanged = false;
+        for (FileGroup group : groups) {
+            hasChanged |= group.render(values);
+        }
+        return hasChanged;
+    }
+
+    private void install() throws InterruptedException {
+        for (FileGroup group : groups) {
+            if (group.update()) {
+                pauseEndNanos = System.nanoTime() + PAUSE.toNanos();
+            }
         }
         if (Thread.interrupted()) {
             throw new InterruptedException(); // a write that this has cut short is no fault of the values
-        } else if (hasTried) {
-            pauseEndNanos = System.nanoTime() + PAUSE.toNanos();
         }
-        List<Failure> failures =
-                files.stream().flatMap(file -> file.finish(values).stream()).toList();
-        reads.settings().beans().replace(this, values, failures);
+        for (ManagedFile file : files) {
+            reads.settings()
+                    .beans()
+                    .replace(file, file.values(), file.finish().stream().toList());
+        }
         isReady = files.stream().allMatch(ManagedFile::isWritten);
         isStarted = true;
-        return hasTried;
     }
 
     boolean isAnyRejected() {
-        return files.stream().anyMatch(ManagedFile::isRejected);
+        return files.stream().anyMatch(file -> file.rejection() != null);
     }
 
     @Override
@@ -119,10 +145,7 @@ final class Agent implements BeanContainer, AutoCloseable {
 
     @Override
     public Predicate<String> binds(String namespace) {
-        LayeredValues values = view.present();
-        return key -> layers.namespaces().contains(namespace)
-                && !values.isHidden(namespace, key)
-                && files.stream().anyMatch(file -> file.reads(key));
+        return key -> files.stream().anyMatch(file -> file.binds(namespace, key));
     }
 
     /** Ends a command that runs. Its reload is made up for at the next start. */

@@ -12,6 +12,7 @@ import dev.confab.internal.node.NodeAccess;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,8 +26,10 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  confab agent prod/acme/mailer --to /config/app.yaml",
             "  confab agent prod/acme/edge --key nginx.conf --to /etc/nginx/nginx.conf \\",
-            "    --check 'nginx -t -c \"$CONFAB_FILE\"' --reload 'test ! -s /run/nginx.pid || nginx -s reload'",
+            "    --check 'nginx -t -c \"$CONFAB_FILE\"' \\",
+            "    --reload '! kill -0 \"$(cat /run/nginx.pid)\" || nginx -s reload'",
             "",
+            "That reload passes even if nginx cannot open a port. The scripts in examples/agent find that out.",
             "Several files go into the options file: confab.agent.files[0].to, confab.agent.files[0].key, ...",
             "Whoever may write a file such as nginx.conf can run code as the user of the agent."
         })
@@ -39,7 +42,10 @@ public final class AgentCommand extends ProgramCommand {
 
     @Mixin
     private final SettingFlags file = new SettingFlags()
-            .text(FILE + "to", "FILE", "Gets all values, as .json, .yaml or .properties.")
+            .text(FILE + "to", "FILE", "Gets all values, as .json, .yaml, .properties or .env.")
+            .text(FILE + "layers", "NAMESPACES", "Read only these layers, with commas between them.")
+            .text(FILE + "prefix", "KEY", "Write only the keys below it, without it.")
+            .bool(FILE + "keep-placeholders", "Leave placeholders to the program.")
             .text(FILE + "key", "KEY", "Write only this key's text, as it is.")
             .bool(FILE + "resolve", "Resolve the placeholders in that text.")
             .bool(FILE + "quote", "Write numbers and booleans as text.")
@@ -58,6 +64,11 @@ public final class AgentCommand extends ProgramCommand {
 
     @Mixin
     private final SettingFlags node = new SettingFlags()
+            .text(AgentSettings.SPLAY, "TIME", "Wait up to this long, at random, before each change.")
+            .text(
+                    AgentSettings.CHECK_DIRECTORY,
+                    "DIRECTORY",
+                    "Where checks get their files; a temporary one by default.")
             .text("node", "NAME", "Its name; by default made of file and host.")
             .text("data-directory", "DIRECTORY", "For a start without the cluster.")
             .text("status-page", "HOST:PORT", "Serve the status page and the probes.");
@@ -74,10 +85,10 @@ public final class AgentCommand extends ProgramCommand {
                 program().warn("an agent uses --key-file only with --unseal PREFIX");
             }
             try (Confab confab = (Confab) NodeAccess.CONFAB.get().startForBeans(settings.options());
-                    Agent agent = new Agent(confab, settings.namespace(), settings.files())) {
+                    Agent agent = new Agent(confab, settings, new Random())) {
                 awaitValues(confab);
                 if (isOnce) {
-                    agent.update(false);
+                    agent.update();
                     return agent.isAnyRejected() ? ExitCode.REFUSED : ExitCode.DONE;
                 }
                 agent.follow();

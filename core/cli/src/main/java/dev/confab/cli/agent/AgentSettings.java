@@ -8,6 +8,7 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.internal.local.LocalAddresses;
 import dev.confab.internal.local.PodDefaults;
 import dev.confab.internal.options.OptionTable;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -15,11 +16,18 @@ import java.util.stream.Stream;
 /** The options of {@code confab agent}, checked. Used once. */
 final class AgentSettings {
     static final String FILES = "agent.files";
+    static final String SPLAY = "agent.splay";
+    static final String CHECK_DIRECTORY = "agent.check-directory";
+
+    /** A rollout with the default observation time waits about that long for a node. */
+    private static final Duration SPLAY_MAX = Duration.ofMinutes(5);
 
     private final CommandOptions source;
     private final ConfabOptions.Builder options = ConfabOptions.builder();
     private final String namespace;
     private final List<ManagedFile> files;
+    private final CheckDirectories checkDirectories;
+    private final Duration splay;
 
     /** @throws IllegalArgumentException if an option is missing, or a value is not one that its option takes */
     AgentSettings(ConnectionSettings settings, Map<String, String> labels, boolean isOnce) {
@@ -31,6 +39,16 @@ final class AgentSettings {
                 .toList();
         if (files.isEmpty() || files.stream().map(ManagedFile::path).distinct().count() < files.size()) {
             throw new IllegalArgumentException("an agent needs --to FILE or confab.agent.files, and each file once");
+        }
+        this.checkDirectories = new CheckDirectories(
+                source.text(CHECK_DIRECTORY).orElse(null),
+                settings.environment().get("TMPDIR"),
+                files.stream().map(ManagedFile::path).toList());
+        this.splay =
+                source.made(SPLAY, () -> source.find(SPLAY, Duration.class)).orElse(Duration.ZERO);
+        if (splay.isNegative() || splay.compareTo(SPLAY_MAX) > 0) {
+            throw new IllegalArgumentException("--splay must be at most " + SPLAY_MAX.toMinutes() + "m, was "
+                    + source.text(SPLAY).orElseThrow() + "; for slower changes, use a rollout");
         }
         List<Address> others = Stream.concat(settings.findAll("seeds").stream(), source.text("discovery").stream())
                 .map(seed -> Address.parse(seed.substring(seed.indexOf('=') + 1)))
@@ -78,6 +96,14 @@ final class AgentSettings {
 
     List<ManagedFile> files() {
         return files;
+    }
+
+    CheckDirectories checkDirectories() {
+        return checkDirectories;
+    }
+
+    Duration splay() {
+        return splay;
     }
 
     List<String> ignored() {

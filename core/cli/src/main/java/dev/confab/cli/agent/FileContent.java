@@ -2,60 +2,72 @@ package dev.confab.cli.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.confab.format.ConfigFormat;
-import dev.confab.internal.format.PropertiesWriter;
-import dev.confab.internal.format.YamlWriter;
-import dev.confab.internal.json.Json;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.settings.ResolvedText;
 import dev.confab.sealing.SealedException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What one file is to hold at one revision. Used once. */
 final class FileContent {
+    private final FileOptions options;
     private final LayeredValues values;
     private final ValueTypes types;
     private final Set<String> keysRead = new HashSet<>();
     private @Nullable String secretKey;
+    private @Nullable String untypedSecretKey;
 
-    FileContent(LayeredValues values) {
+    FileContent(FileOptions options, LayeredValues values, ValueTypes types) {
+        this.options = options;
         this.values = values;
-        this.types = new ValueTypes(values);
+        this.types = types;
     }
 
     /** @throws RejectedException if the key has no value that this node can use */
-    byte[] ofKey(String key, boolean resolvePlaceholders) {
-        return read(key, resolvePlaceholders).text().getBytes(UTF_8);
+    byte[] ofKey(String key) {
+        return read(key, options.resolve()).text().getBytes(UTF_8);
     }
 
     /** @throws RejectedException if any key has no value that this node can use */
-    byte[] ofAll(ConfigFormat format, boolean quoteAll) {
-        String own = values.namespaces().get(0);
-        List<String> keys = values.keysInOrder();
-        if (keys.stream().allMatch(key -> values.layerOf(key) > 0)) {
-            throw new RejectedException(null, "the namespace " + own + " has no keys; check its name, or put one");
-        }
-        Map<String, String> flat = new LinkedHashMap<>();
-        KeyTree tree = new KeyTree();
-        for (String key : keys) {
-            ResolvedText found = read(key, true);
-            if (format == ConfigFormat.PROPERTIES) {
-                flat.put(key, found.text());
-            } else {
-                tree.add(key, quoteAll ? found.text() : typed(key, found));
+    byte[] ofAll(FileFormat format) {
+        Map<String, Object> byName = new LinkedHashMap<>();
+        Map<String, String> keysByName = new HashMap<>();
+        for (String key : chosenKeys()) {
+            String name = Objects.requireNonNull(options.withoutPrefix(key));
+            if (keysByName.put(name, key) != null) {
+                throw new RejectedException(
+                        key, "another key differs only in the prefix's spelling; remove one of them");
+            } else if (options.prefix() != null && name.startsWith("[0]")) {
+                throw new RejectedException(key, "--prefix must name a map, but names a list; give a shorter one");
             }
+            ResolvedText found = read(key, !options.keepPlaceholders());
+            byName.put(name, format.hasTypes() && !options.quote() ? typed(key, found) : found.text());
         }
-        return (switch (format) {
-                    case PROPERTIES -> PropertiesWriter.write(flat);
-                    case YAML -> YamlWriter.write(tree.toMap());
-                    case JSON -> Json.indented(tree.toMap());
-                })
-                .getBytes(UTF_8);
+        try {
+            return format.write(byName).getBytes(UTF_8);
+        } catch (RejectedException e) {
+            throw new RejectedException(keysByName.get(e.key), String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** A mistyped name must not empty a file. */
+    private List<String> chosenKeys() {
+        List<String> all = values.keysInOrder();
+        List<String> chosen =
+                all.stream().filter(key -> options.withoutPrefix(key) != null).toList();
+        if (all.stream().allMatch(key -> values.layerOf(key) > 0)) {
+            throw new RejectedException(
+                    null, "the namespace " + values.namespaces().get(0) + " has no keys; check its name, or put one");
+        } else if (chosen.isEmpty()) {
+            throw new RejectedException(null, "no key is below " + options.prefix() + "; check --prefix, or put one");
+        }
+        return chosen;
     }
 
     /** The keys that were asked for so far, with a value or without, in uniform spelling. */
@@ -69,18 +81,33 @@ final class FileContent {
         return secretKey;
     }
 
+    /** Such a key that was written as text for lack of a type rule; null if there is none. */
+    @Nullable
+    String untypedSecretKey() {
+        return untypedSecretKey;
+    }
+
     private ResolvedText read(String key, boolean resolvePlaceholders) {
         ResolvedText found;
         try {
             found = ResolvedText.of(values, key, resolvePlaceholders, keysRead);
-        } catch (IllegalArgumentException | SealedException e) {
+        } catch (SealedException e) {
             throw new RejectedException(key, String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException e) {
+            RejectedException unresolved = new RejectedException(key, String.valueOf(e.getMessage()));
+            throw options.key() != null
+                    ? unresolved
+                    : unresolved.with("if that is intended, give the agent --layers, --prefix or --keep-placeholders");
         }
         secretKey = found.isSecret() ? key : secretKey;
         return found;
     }
 
     private Object typed(String key, ResolvedText found) {
-        return found.isSecret() ? types.byRuleOnly(key, found.text()) : types.of(key, found.text());
+        if (found.isSecret()) {
+            untypedSecretKey = types.ruleOf(key).isEmpty() ? key : untypedSecretKey;
+            return types.byRuleOnly(key, found.text());
+        }
+        return options.keepPlaceholders() && found.text().contains("${") ? found.text() : types.of(key, found.text());
     }
 }

@@ -1,96 +1,141 @@
 package dev.confab.cli.agent;
 
+import dev.confab.cli.agent.Installation.Outcome;
+import dev.confab.cli.agent.ManagedFile.Change;
 import dev.confab.internal.replica.LayeredValues;
-import dev.confab.internal.text.Log;
-import java.io.IOException;
+import dev.confab.internal.settings.BeanRejections.Blame;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The files that have the same reload command, or one file without any. They change together or not at all, since a certificate is
- * useless without its key. Confined to one thread.
+ * useless without its key. This class decides when an {@link Installation} is tried. Confined to one thread.
  */
-record FileGroup(List<ManagedFile> files) {
+final class FileGroup {
+    /** A failure may be temporary. The delay doubles, since reloads are disruptive. */
+    private static final Duration RETRY_MIN = Duration.ofSeconds(2);
 
-    static List<FileGroup> of(List<ManagedFile> all) {
+    private static final Duration RETRY_MAX = Duration.ofHours(1);
+
+    /** After a fault of the machine, such as a full disk: whoever has repaired it should not wait long. */
+    private static final Duration MACHINE_RETRY_MAX = Duration.ofSeconds(30);
+
+    /** How often a program is given content that it refuses. */
+    private static final int REFUSALS_MAX = 2;
+
+    private enum State {
+        /** New values wait for their first attempt. */
+        CHANGED,
+        INSTALLED,
+        RETRYING,
+        GIVEN_UP
+    }
+
+    private final List<ManagedFile> files;
+    private final CheckDirectories checkDirectories;
+    private final LongSupplier nanoTime;
+    private State state = State.CHANGED;
+    private int refusals;
+    private long delayNanos;
+    private long retryAtNanos;
+
+    private FileGroup(List<ManagedFile> files, CheckDirectories checkDirectories, LongSupplier nanoTime) {
+        this.files = files;
+        this.checkDirectories = checkDirectories;
+        this.nanoTime = nanoTime;
+    }
+
+    static List<FileGroup> of(List<ManagedFile> all, CheckDirectories checkDirectories, LongSupplier nanoTime) {
         return all.stream()
                 .collect(Collectors.groupingBy(
-                        file -> Objects.requireNonNullElse(file.reload(), file),
+                        file -> file.reload()
+                                .<Object>map(reload -> reload.line().strip())
+                                .orElse(file),
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .values()
                 .stream()
-                .map(FileGroup::new)
+                .map(files -> new FileGroup(files, checkDirectories, nanoTime))
                 .toList();
     }
 
-    /** Returns whether it has tried to install the files. It does so if any content is new, or if it is forced to. */
-    boolean update(LayeredValues values, boolean isForced) throws InterruptedException {
-        boolean hasChanged = isForced;
-        for (ManagedFile file : files) {
-            hasChanged |= file.render(values);
+    /**
+     * Returns whether a change waits for {@link #update}. Equal content that is written again gets a new chance, but replaces no edit: a
+     * promotion or a new seal key writes values too.
+     */
+    boolean render(LayeredValues values) {
+        List<Change> changes = files.stream().map(file -> file.render(values)).toList();
+        if (changes.contains(Change.CONTENT)) {
+            restart(State.CHANGED);
+        } else if (changes.contains(Change.REWRITE) && (state == State.RETRYING || state == State.GIVEN_UP)) {
+            restart(State.RETRYING);
         }
-        if (hasChanged) {
-            RejectedException incomplete = onlyTogether(file -> !file.hasContent());
-            for (ManagedFile file : files) {
-                file.install(incomplete);
-            }
-            reload(files.stream().filter(file -> file.target().isReloadDue()).toList());
-        }
-        return hasChanged;
+        return state == State.CHANGED;
     }
 
-    /** After a failure the old files come back, and the command runs for them: it may have stopped the program. */
-    private void reload(List<ManagedFile> due) throws InterruptedException {
-        ShellCommand command = files.get(0).reload();
-        if (command == null || due.isEmpty()) {
-            return;
-        }
-        RejectedException other = onlyTogether(ManagedFile::isRejected);
-        if (other != null) {
-            due.forEach(file -> file.reject(other));
-        }
-        try {
-            if ((other == null && tryReload(command, due)) || (restore(due) && tryReload(command, due))) {
-                for (ManagedFile file : due) {
-                    file.target().onReloaded();
-                }
-            }
-        } catch (IOException e) {
-            due.forEach(file -> file.reject(e));
-        }
+    private void restart(State next) {
+        state = next;
+        refusals = 0;
+        delayNanos = 0;
+        retryAtNanos = nanoTime.getAsLong();
     }
 
-    /** Returns null if no file has failed. */
-    private @Nullable RejectedException onlyTogether(Predicate<ManagedFile> hasFailed) {
-        return files.stream()
-                .filter(hasFailed)
-                .findFirst()
-                .map(file -> new RejectedException(
-                        null, "the file changes only together with " + file.path() + ", which is rejected"))
-                .orElse(null);
-    }
-
-    private static boolean tryReload(ShellCommand command, List<ManagedFile> due) throws InterruptedException {
-        try {
-            command.run(due.get(0).path());
-            Log.of(Agent.class).info("ran the reload command for {}", due.get(0).path());
-            return true;
-        } catch (RejectedException | IOException e) {
-            due.forEach(file -> file.reject(e));
+    /** Brings deleted files back, and installs the content if that is due. Returns whether it has tried to. */
+    boolean update() throws InterruptedException {
+        compareWithDisk();
+        if (state != State.CHANGED && nanosUntilRetry() > 0) {
             return false;
         }
+        Outcome outcome = new Installation(files, checkDirectories).run();
+        if (outcome == Outcome.INSTALLED) {
+            state = State.INSTALLED;
+        } else if (outcome == Outcome.REFUSED_BY_PROGRAM && ++refusals == REFUSALS_MAX) {
+            giveUp();
+        } else {
+            retryLater();
+        }
+        return true;
     }
 
-    private static boolean restore(List<ManagedFile> due) throws IOException {
-        boolean isAnyRestored = false;
-        for (ManagedFile file : due) {
-            isAnyRestored |= file.restore();
+    private void compareWithDisk() throws InterruptedException {
+        List<ManagedFile> rewritten =
+                files.stream().filter(file -> file.target().compareWithDisk()).toList();
+        if (!rewritten.isEmpty()
+                && !new Installation(files, checkDirectories).reloadFor(rewritten)
+                && state == State.INSTALLED) {
+            restart(State.RETRYING);
         }
-        return isAnyRestored;
+    }
+
+    private void giveUp() {
+        state = State.GIVEN_UP;
+        for (ManagedFile file : files) {
+            RejectedException reason = file.rejection();
+            if (reason != null) {
+                file.onAttempt(reason.with("the old file works; for another try, put the value again"));
+            }
+        }
+    }
+
+    private void retryLater() {
+        boolean isMachineAtFault = files.stream()
+                .map(ManagedFile::rejection)
+                .filter(Objects::nonNull)
+                .allMatch(reason -> reason.blame == Blame.MACHINE);
+        Duration longest = isMachineAtFault ? MACHINE_RETRY_MAX : RETRY_MAX;
+        state = State.RETRYING;
+        delayNanos = Math.min(Math.max(2 * delayNanos, RETRY_MIN.toNanos()), longest.toNanos());
+        retryAtNanos = nanoTime.getAsLong() + delayNanos;
+    }
+
+    /** {@code Long.MAX_VALUE} if none is planned. A retry replaces no edit, which may be the emergency fix for this very failure. */
+    long nanosUntilRetry() {
+        boolean isPlanned = state == State.RETRYING
+                && files.stream().allMatch(file -> file.target().drift() == null);
+        return isPlanned ? retryAtNanos - nanoTime.getAsLong() : Long.MAX_VALUE;
     }
 }

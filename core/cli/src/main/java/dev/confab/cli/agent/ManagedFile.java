@@ -1,180 +1,184 @@
 package dev.confab.cli.agent;
 
-import dev.confab.format.ConfigFormat;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.settings.BeanRejections;
 import dev.confab.internal.settings.BeanRejections.Failure;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.text.Log;
-import java.io.IOException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One file of the agent: its options, the last values that it took, and why it does not take the present ones. Confined to one thread, but for {@link #reads}. */
+/**
+ * One file of the agent: its options, the content that it should have, and why it does not. Confined to one thread, but for {@link #binds}.
+ */
 final class ManagedFile {
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
 
+    /** How new values concern a file, from least to most. */
+    enum Change {
+        NONE,
+        /** One of its keys was written again, and the content is the same. */
+        REWRITE,
+        CONTENT
+    }
+
     private final FileOptions options;
     private final Path path;
-    private final @Nullable ShellCommand check;
-    private final @Nullable ShellCommand reload;
+    private final @Nullable FileFormat format; // null for the text of one key
+    private final TargetFile target;
     private volatile Set<String> keysRead = Set.of();
-    private TargetFile target;
-    private boolean isWritten;
+    private volatile @Nullable LayeredValues values; // of its layers
     private @Nullable LayeredValues lastGood;
     private byte @Nullable [] content;
     private @Nullable String secretKey;
+    private boolean hasWarnedOfTypes;
+    private boolean isWritten;
     private @Nullable RejectedException rejection;
 
     /** @throws IllegalArgumentException if the options do not fit together */
     ManagedFile(FileOptions options) {
-        if (options.to() == null
-                || !options.to().matches(options.key() == null ? "(?i).*\\.(json|ya?ml|properties)" : ".*")) {
-            throw new IllegalArgumentException(
-                    "--to must be a file that ends with .json, .yaml, .yml or .properties, was "
-                            + Objects.requireNonNullElse(options.to(), "missing")
-                            + "; for the text of one key, add --key KEY");
+        if (options.to() == null) {
+            throw new IllegalArgumentException("--to must be a file, was missing");
+        } else if (options.key() != null && options.prefix() != null) {
+            throw new IllegalArgumentException("give either --key or --prefix");
+        } else if (options.resolve() && options.keepPlaceholders()) {
+            throw new IllegalArgumentException("give either --resolve or --keep-placeholders");
         }
-        Duration timeout = Objects.requireNonNullElse(options.commandTimeout(), COMMAND_TIMEOUT);
         this.options = options;
         this.path = Path.of(options.to()).toAbsolutePath().normalize();
-        this.target = new TargetFile(path, permissions(Objects.requireNonNullElse(options.mode(), "600")));
-        this.check = options.check() == null ? null : new ShellCommand("check", options.check(), timeout);
-        this.reload = options.reload() == null ? null : new ShellCommand("reload", options.reload(), timeout);
+        this.format = options.key() == null ? FileFormat.of(options.to()) : null;
+        this.target = new TargetFile(path, FileAccess.ofMode(Objects.requireNonNullElse(options.mode(), "600")));
     }
 
-    private static Set<PosixFilePermission> permissions(String octal) {
-        if (!octal.matches("0?[4-7][0-7]{2}")) {
-            throw new IllegalArgumentException("--mode must let the owner read, in octal, such as 640; was " + octal);
+    /** @throws IllegalArgumentException if the file has chosen a layer that is not among these */
+    void requireLayersAmong(List<String> all) {
+        if (options.layers() != null && (options.layers().isEmpty() || !all.containsAll(options.layers()))) {
+            throw new IllegalArgumentException("--layers must be some of " + String.join(",", all) + ", was "
+                    + String.join(",", options.layers()));
         }
-        StringBuilder letters = new StringBuilder();
-        for (int bit = 0; bit < 9; bit++) {
-            letters.append((Integer.parseInt(octal, 8) & (0400 >> bit)) != 0 ? "rwx".charAt(bit % 3) : '-');
-        }
-        return PosixFilePermissions.fromString(letters.toString());
     }
 
-    /** Computes the content for these values, or notes why there is none. Returns whether it differs from the last one. */
-    boolean render(LayeredValues values) {
-        FileContent rendering = new FileContent(values);
-        byte[] before = content;
+    /** Computes the content for the values of all layers, or notes why there is none. */
+    Change render(LayeredValues all) {
+        LayeredValues before = values;
+        byte[] contentBefore = content;
+        LayeredValues now = options.layers() == null ? all : all.only(options.layers());
+        values = now;
+        render(new FileContent(options, now, new ValueTypes(all)));
+        if (before == null || !Arrays.equals(contentBefore, content)) {
+            return Change.CONTENT;
+        }
+        boolean isRewritten = now.keysInOrder().stream()
+                .anyMatch(key -> reads(key)
+                        && !Objects.equals(
+                                before.values().lookup(key), now.values().lookup(key)));
+        return isRewritten ? Change.REWRITE : Change.NONE;
+    }
+
+    private void render(FileContent rendering) {
         try {
-            content = options.key() == null
-                    ? rendering.ofAll(ConfigFormat.of(path), options.quote())
-                    : rendering.ofKey(options.key(), options.resolve());
-            if (secretKey == null && rendering.secretKey() != null && hasTypes()) {
-                Log.of(Agent.class)
-                        .warn(
-                                "{} gets sealed values such as {} as text, also numbers and booleans; keep those in a layer that is not sealed, or give --quote",
-                                path,
-                                rendering.secretKey());
-            }
+            content = format != null ? rendering.ofAll(format) : rendering.ofKey(Objects.requireNonNull(options.key()));
             secretKey = rendering.secretKey();
-            keysRead = rendering.keysRead();
         } catch (RejectedException e) {
             content = null;
             rejection = e;
             rendering.keysRead().addAll(keysRead); // it has stopped at the first error
-            keysRead = rendering.keysRead();
         }
-        return !Arrays.equals(before, content);
-    }
-
-    private boolean hasTypes() {
-        return options.key() == null && !options.quote() && ConfigFormat.of(path) != ConfigFormat.PROPERTIES;
+        keysRead = rendering.keysRead();
+        if (!hasWarnedOfTypes && rendering.untypedSecretKey() != null) {
+            hasWarnedOfTypes = true;
+            Log.of(Agent.class)
+                    .warn(
+                            "{} gets sealed values without a type rule, such as {}, as text; give numbers and booleans a rule with confab schema",
+                            path,
+                            rendering.untypedSecretKey());
+        }
     }
 
     boolean hasContent() {
         return content != null;
     }
 
-    /** Checks and writes that content, or notes why not. With an objection, the file must have that content already. */
-    void install(@Nullable RejectedException objection) throws InterruptedException {
-        if (content == null) {
-            return;
-        }
-        rejection = null;
-        try {
-            target = target.followLinks(path);
-            target.deleteTemporaries();
-            if (!target.hasContent(content)) {
-                if (objection != null) {
-                    throw objection;
-                }
-                requirePrivacy();
-                target.replace(content, check, reload != null);
-                Log.of(Agent.class).info("wrote {}", path);
-            }
-            isWritten = true;
-        } catch (RuntimeException | IOException e) {
-            reject(e);
-        }
+    byte[] content() {
+        return Objects.requireNonNull(content);
     }
 
-    private void requirePrivacy() throws IOException {
+    /** @throws RejectedException if the file would show a sealed value to all users */
+    void requirePrivacy() {
         if (secretKey != null && !options.exposeSecrets() && target.isWorldReadable()) {
             throw new RejectedException(
                     secretKey,
-                    "it is sealed, and all users could read the file; run chmod o-r on the file, or give --expose-secrets");
+                    "it is sealed, and all users could read the file; run chmod o-r on the file, or give --expose-secrets",
+                    BeanRejections.Blame.MACHINE);
         }
     }
 
-    /** Returns whether there was an old file. */
-    boolean restore() throws IOException {
-        boolean isRestored = target.restore();
-        isWritten = !isRestored || lastGood != null;
-        return isRestored;
+    /** Takes the result of an attempt to install the content; null if the program has it. */
+    void onAttempt(@Nullable RejectedException failure) {
+        if (content != null) {
+            rejection = failure;
+            isWritten |= target.wasLeftWith(content);
+        }
     }
 
-    TargetFile target() {
-        return target;
-    }
-
+    /** Why the last attempt has failed; null if it has not. */
     @Nullable
-    ShellCommand reload() {
-        return reload;
+    RejectedException rejection() {
+        return rejection;
     }
 
-    /** The first reason stays. */
-    void reject(Exception cause) {
-        String reason = "the file cannot be replaced (" + cause
-                + "); its directory must exist and be writable, and the agent must own the file and be in its group";
-        if (rejection == null) {
-            rejection = cause instanceof RejectedException own ? own : new RejectedException(null, reason);
-        }
-    }
-
-    boolean isRejected() {
-        return rejection != null;
-    }
-
-    /** Ends an update. The failure holds back all keys that have changed since the last good values. */
-    Optional<Failure> finish(LayeredValues values) {
-        LayeredValues good = lastGood;
+    /** Ends an update. The failure holds back all keys that have changed since the last good values; those of an edited file, all. */
+    Optional<Failure> finish() {
         if (rejection == null) {
             lastGood = values;
-            return Optional.empty();
         }
-        Set<String> changed = new HashSet<>(values.keysInOrder());
-        changed.addAll(good == null ? Set.of() : good.keysInOrder());
-        changed.removeIf(key -> !reads(key) || (good != null && Objects.equals(good.value(key), values.value(key))));
-        Set<String> causes = changed.isEmpty() ? Set.of("*") : Set.copyOf(changed); // as after a change of the order
-        if (good != null && options.key() == null && !good.orders().equals(values.orders())) {
+        RejectedException drift = target.drift();
+        return drift != null
+                ? Optional.of(new Failure(
+                        path.toString(),
+                        Set.of("*"),
+                        changedSince(null),
+                        String.valueOf(drift.getMessage()),
+                        drift.blame))
+                : Optional.ofNullable(rejection).map(this::failure);
+    }
+
+    private Failure failure(RejectedException cause) {
+        Set<String> changed = changedSince(lastGood);
+        Set<String> suspects = changed.isEmpty() ? Set.of("*") : Set.copyOf(changed); // as after a change of the order
+        if (lastGood != null && format != null && !lastGood.orders().equals(values().orders())) {
             changed.add(BeanRejections.ORDER);
         }
-        return Optional.of(new Failure(
+        return new Failure(
                 path.toString(),
-                rejection.key == null ? causes : Set.of(rejection.key),
-                changed,
-                String.valueOf(rejection.getMessage())));
+                cause.key == null ? suspects : Set.of(cause.key),
+                changed.isEmpty() ? changedSince(null) : changed,
+                String.valueOf(cause.getMessage()),
+                cause.blame);
+    }
+
+    private Set<String> changedSince(@Nullable LayeredValues good) {
+        Set<String> changed = new HashSet<>(values().keysInOrder());
+        changed.addAll(good == null ? Set.of() : good.keysInOrder());
+        changed.removeIf(key -> !reads(key) || (good != null && Objects.equals(good.value(key), values().value(key))));
+        return changed;
+    }
+
+    /** Whether a change of that key in that namespace can change the file. */
+    boolean binds(String namespace, String key) {
+        LayeredValues known = values;
+        return known != null && known.namespaces().contains(namespace) && !known.isHidden(namespace, key) && reads(key);
+    }
+
+    private boolean reads(String key) {
+        return (format != null && options.withoutPrefix(key) != null) || keysRead.contains(KeyGroups.uniform(key));
     }
 
     /** Whether the file has had values of the cluster since the start. */
@@ -182,9 +186,26 @@ final class ManagedFile {
         return isWritten;
     }
 
-    /** Whether a change of that key can change the file. */
-    boolean reads(String key) {
-        return options.key() == null || keysRead.contains(KeyGroups.uniform(key));
+    /** Those of its layers that were rendered last. */
+    LayeredValues values() {
+        return Objects.requireNonNull(values);
+    }
+
+    Optional<ShellCommand> check() {
+        return command("check", options.check());
+    }
+
+    Optional<ShellCommand> reload() {
+        return command("reload", options.reload());
+    }
+
+    private Optional<ShellCommand> command(String name, @Nullable String line) {
+        Duration timeout = Objects.requireNonNullElse(options.commandTimeout(), COMMAND_TIMEOUT);
+        return Optional.ofNullable(line).map(given -> new ShellCommand(name, given, timeout));
+    }
+
+    TargetFile target() {
+        return target;
     }
 
     Path path() {

@@ -6,6 +6,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -14,8 +15,17 @@ import java.util.concurrent.TimeUnit;
  */
 record ShellCommand(String name, String line, Duration timeout) {
 
-    /** @throws RejectedException unless the command ends with 0 in time */
-    void run(Path file) throws IOException, InterruptedException {
+    /** Returns the failure, unless the command ends with 0 in time. */
+    Optional<RejectedException> run(Path file) throws InterruptedException {
+        try {
+            return failure(file).map(text -> new RejectedException(null, "the " + name + " command " + text));
+        } catch (IOException e) {
+            return Optional.of(RejectedException.ofMachine("the " + name + " command cannot be started ("
+                    + e.getMessage() + "); the agent needs a shell, and the right to start a process"));
+        }
+    }
+
+    private Optional<String> failure(Path file) throws IOException, InterruptedException {
         ProcessBuilder shell = new ProcessBuilder(
                         File.separatorChar == '\\' ? List.of("cmd", "/c", line) : List.of("/bin/sh", "-c", line))
                 .redirectOutput(Redirect.INHERIT)
@@ -25,16 +35,12 @@ record ShellCommand(String name, String line, Duration timeout) {
         try {
             process.getOutputStream().close();
             if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new RejectedException(
-                        null,
-                        "the " + name + " command was ended after " + timeout.toMillis()
-                                + " ms; if it needs longer, raise --command-timeout");
-            } else if (process.exitValue() != 0) {
-                throw new RejectedException(
-                        null,
-                        "the " + name + " command exited with " + process.exitValue()
-                                + "; the agent's log has the output");
+                return Optional.of(
+                        "was ended after " + timeout.toMillis() + " ms; if it needs longer, raise --command-timeout");
             }
+            return process.exitValue() == 0
+                    ? Optional.empty()
+                    : Optional.of("exited with " + process.exitValue() + "; the agent's log has the output");
         } finally {
             if (process.isAlive()) {
                 List<ProcessHandle> children = process.descendants().toList();

@@ -6,76 +6,103 @@ import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.confab.internal.disk.Renames;
+import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Arrays;
-import java.util.Set;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A file that another program reads. It is replaced by renames, so no reader sees half of it. Until the program has reloaded, the old
  * file stays as a backup, which after a kill also shows that a reload is due. If there was no old file, the backup is an empty directory.
  *
- * <p>The names of these helper files begin with a dot, so that {@code include *.conf} misses them. Immutable.
- *
- * @param newMode the permissions that it gets if it does not exist
+ * <p>These helper files are hidden and lack the extension, so that {@code *.conf} misses them, and they never hold unchecked content.
+ * Confined to one thread.
  */
-record TargetFile(Path path, Set<PosixFilePermission> newMode) {
+final class TargetFile {
+    /** Of a file that the agent has not written. A larger one is not read, and is not watched until it is replaced. */
+    private static final long FOUND_BYTES_MAX = 16 << 20;
 
-    TargetFile followLinks(Path named) throws IOException {
-        boolean exists = Files.exists(named, NOFOLLOW_LINKS);
-        if (exists && !Files.isRegularFile(named)) {
-            throw new IOException("not a regular file");
-        }
-        return new TargetFile(exists ? named.toRealPath() : named, newMode);
+    private final Path named;
+    private Path path; // without links
+    private FileAccess access; // as last seen, so that a deleted file gets it again
+    private byte @Nullable [] left; // what the last attempt has left on disk; null if no file
+    private @Nullable RejectedException drift;
+
+    /** @param access what it gets if it has never existed */
+    TargetFile(Path named, FileAccess access) {
+        this.named = named;
+        this.path = named;
+        this.access = access;
     }
 
-    boolean hasContent(byte[] content) throws IOException {
+    /** Begins an attempt to install that content, and returns whether the file has it already. */
+    boolean begin(byte[] content) throws IOException {
+        drift = null;
+        locate();
+        deleteTemporaries();
+        if (hasContent(content)) {
+            left = content;
+            return true;
+        } else if (Files.exists(path) && (left == null || !hasContent(left))) {
+            left = readFound(path);
+        }
+        return false;
+    }
+
+    private void locate() throws IOException {
+        if (Files.isRegularFile(named)) {
+            path = named.toRealPath();
+            access = FileAccess.isPosix(path) ? FileAccess.of(path) : access;
+        } else if (!Files.exists(named, NOFOLLOW_LINKS)) {
+            path = Objects.requireNonNull(named.getParent()).toRealPath().resolve(named.getFileName());
+        } else if (Files.exists(named) || Files.exists(path, NOFOLLOW_LINKS)) { // else a link's file was deleted
+            throw RejectedException.ofMachine(
+                    "the file cannot be replaced: it is a directory, a device or a broken link; remove that, or correct --to");
+        }
+    }
+
+    private boolean hasContent(byte[] content) throws IOException {
         return Files.exists(path)
                 && Files.size(path) == content.length
                 && Arrays.equals(Files.readAllBytes(path), content);
     }
 
-    boolean isWorldReadable() throws IOException {
-        return isPosix() && permissions().contains(PosixFilePermission.OTHERS_READ);
+    private static byte @Nullable [] readFound(Path file) throws IOException {
+        return Files.isReadable(file) && Files.size(file) <= FOUND_BYTES_MAX ? Files.readAllBytes(file) : null;
     }
 
-    /** @throws RejectedException if the check fails; the file is unchanged then */
-    void replace(byte[] content, @Nullable ShellCommand check, boolean needsReload)
-            throws IOException, InterruptedException {
-        // The JDK makes it private. A check may choose its parser by the file's extension.
-        Path temporary =
-                Files.createTempFile(path.getParent(), prefix(), check == null ? "" : "." + path.getFileName());
-        try {
-            Files.write(temporary, content, WRITE, SYNC);
-            if (check != null) {
-                check.run(temporary);
-            }
-            if (isPosix()) {
-                copyAccess(Files.getFileAttributeView(temporary, PosixFileAttributeView.class));
-            }
-            if (needsReload && !isReloadDue()) {
-                var unused = Files.exists(path) ? Files.createLink(backup(), path) : Files.createDirectory(backup());
-            }
-            Renames.move(temporary, path, ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(temporary);
+    boolean wasLeftWith(byte[] content) {
+        return Arrays.equals(left, content);
+    }
+
+    boolean isWorldReadable() {
+        return FileAccess.isPosix(path) && access.mode().contains(PosixFilePermission.OTHERS_READ);
+    }
+
+    /** Writes checked content beside the file, and returns where. */
+    Path writeTemporary(byte[] content) throws IOException {
+        Path temporary = Files.createTempFile(path.getParent(), prefix(), ""); // the JDK makes it private
+        Files.write(temporary, content, WRITE, SYNC);
+        access.applyTo(temporary);
+        return temporary;
+    }
+
+    /** Keeps the present file until {@link #onReloaded}, unless an older one is kept. */
+    void backUp() throws IOException {
+        if (!isReloadDue()) {
+            var unused = Files.exists(path) ? Files.createLink(backup(), path) : Files.createDirectory(backup());
         }
     }
 
-    /** Fails if this user may not set the owner or the group: other ones could lock the program out, or let others in. */
-    private void copyAccess(PosixFileAttributeView temporary) throws IOException {
-        if (Files.exists(path)) {
-            PosixFileAttributes wanted = Files.readAttributes(path, PosixFileAttributes.class);
-            temporary.setGroup(wanted.group());
-            temporary.setOwner(wanted.owner());
-        }
-        temporary.setPermissions(permissions());
+    void replaceBy(Path temporary, byte[] content) throws IOException {
+        Renames.move(temporary, path, ATOMIC_MOVE);
+        left = content;
+        Log.of(Agent.class).info("wrote {}", named);
     }
 
     boolean isReloadDue() {
@@ -84,26 +111,66 @@ record TargetFile(Path path, Set<PosixFilePermission> newMode) {
 
     void onReloaded() throws IOException {
         Files.deleteIfExists(backup());
+        left = Files.exists(path) ? left : null; // a reload may consume its file
     }
 
     /** Returns whether there was an old file to put back. A reload stays due. */
     boolean restore() throws IOException {
-        if (Files.isDirectory(backup()) || Files.isSameFile(backup(), path)) {
+        if (!Files.isRegularFile(backup()) || (Files.exists(path) && Files.isSameFile(backup(), path))) {
             return false;
         }
         Renames.move(Files.createLink(path.resolveSibling(prefix() + 0), backup()), path, ATOMIC_MOVE);
+        left = readFound(path);
         return true;
     }
 
-    /** Deletes those that a killed agent has left. They may hold secrets. */
+    /** Writes a deleted file again, and returns whether it has. An edited one stays, and is a {@link #drift}. */
+    boolean compareWithDisk() {
+        drift = null;
+        if (left == null) {
+            return false;
+        }
+        try {
+            locate();
+            if (!Files.exists(path)) {
+                deleteTemporaries();
+                Renames.move(writeTemporary(left), path); // not over a file that an editor has saved meanwhile
+                Log.of(Agent.class).warn("{} was deleted; wrote it again", named);
+                return true;
+            } else if (!hasContent(left)) {
+                Files.deleteIfExists(backup()); // if the next change fails, the edit is what comes back
+                drift = RejectedException.ofMachine(
+                        "the file was edited on this machine, and stays so until the next"
+                                + " change or the agent's next start; put the edit into the cluster, or delete the file to undo it");
+            }
+        } catch (IOException e) {
+            drift = DiskFaults.explain(path, e);
+        } catch (RejectedException e) {
+            drift = e;
+        }
+        return false;
+    }
+
+    /** Why the file is not as the agent has left it; null if it is. */
+    @Nullable
+    RejectedException drift() {
+        return drift;
+    }
+
+    /** Also those that a killed agent has left. They may hold secrets. */
     void deleteTemporaries() throws IOException {
         DirectoryStream.Filter<Path> isTemporary =
                 file -> String.valueOf(file.getFileName()).startsWith(prefix());
-        try (DirectoryStream<Path> left = Files.newDirectoryStream(path.getParent(), isTemporary)) {
-            for (Path file : left) {
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(path.getParent(), isTemporary)) {
+            for (Path file : found) {
                 Files.deleteIfExists(file);
             }
         }
+    }
+
+    /** Without links, as far as it is known. */
+    Path path() {
+        return path;
     }
 
     private String prefix() {
@@ -112,13 +179,5 @@ record TargetFile(Path path, Set<PosixFilePermission> newMode) {
 
     private Path backup() {
         return path.resolveSibling("." + path.getFileName() + ".confab-old");
-    }
-
-    private Set<PosixFilePermission> permissions() throws IOException {
-        return Files.exists(path) ? Files.getPosixFilePermissions(path) : newMode;
-    }
-
-    private boolean isPosix() {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 }

@@ -93,7 +93,7 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
                 adoption.vanished().orElse(List.of()));
         if (!rejecting().isEmpty()) {
             lines.add(
-                    "the change is stored all the same, and the next start of these nodes may fail on it: correct it or roll it back");
+                    "the change is stored all the same, and the next start of these nodes may fail on it: correct it or roll it back, if the value is at fault");
         } else if (exitCode() != ExitCode.DONE) {
             lines.add("the change is stored, but not all nodes have confirmed it: see confab status");
         }

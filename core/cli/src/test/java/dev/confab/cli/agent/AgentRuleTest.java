@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.Confab;
 import dev.confab.ConfigMap;
 import dev.confab.fixtures.SeededTest;
-import dev.confab.internal.node.NodeAccess;
-import dev.confab.internal.replica.LayeredValues;
-import dev.confab.internal.replica.Layers;
 import dev.confab.model.ImportMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +19,10 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** After each change the program has what a fresh start would give it. If that start would fail, it has the last good file, and the node says so. */
+/**
+ * After each change the program has what a fresh start would give it. If that start would fail, it has the last good file, and the node
+ * says so. No file of its directory ever has content that fails the check.
+ */
 @DisabledOnOs(OS.WINDOWS)
 final class AgentRuleTest {
     private static final List<String> KEYS = List.of("a", "b", "m.x", "m[y.z]", "l[0]", "l[1]");
@@ -38,7 +38,8 @@ final class AgentRuleTest {
     @Tag("slow")
     void shouldHaveEachChangeInEffectOrRejectIt(long seed, @TempDir Path home) throws Exception {
         Random random = new Random(seed);
-        try (AgentBench bench = new AgentBench(Confab.startInMemory(), home)) {
+        try (AgentBench bench = new AgentBench(Confab.startInMemory(), home);
+                DirectoryReader program = new DirectoryReader(home)) {
             bench.own.put("a", "0").join();
             bench.follow("to=~/live.yaml", CHECK, "reload=! grep -q crash ~/live.yaml && cp ~/live.yaml ~/loaded");
             String lastGood = bench.read("loaded");
@@ -59,6 +60,7 @@ final class AgentRuleTest {
                 }
                 wasGood = isGood;
             }
+            assertThat(program.seen()).isNotEmpty().noneMatch(text -> text.contains("bad") || text.startsWith("b:"));
         }
     }
 
@@ -86,13 +88,8 @@ final class AgentRuleTest {
     /** Without an agent, which would report to the same node. */
     private static boolean startsFresh(AgentBench bench, Path home) throws Exception {
         Files.deleteIfExists(home.resolve("fresh.yaml"));
-        ManagedFile fresh = bench.files(List.of("to=~/fresh.yaml", CHECK)).get(0);
-        var reads = NodeAccess.CONFAB.get().node(bench.confab).reads();
-        Layers layers = new Layers(List.of(), List.of(AgentBench.NAMESPACE, "prod/acme", "prod", "global"));
-        LayeredValues values = LayeredValues.of(layers, reads.keyring(), reads.stableState());
-        fresh.render(values);
-        fresh.install(null);
-        return fresh.finish(values).isEmpty() && !bench.read("fresh.yaml").contains("crash");
+        SteppedGroup fresh = new SteppedGroup(bench, List.of("to=~/fresh.yaml", CHECK));
+        return fresh.problems().isEmpty() && !bench.read("fresh.yaml").contains("crash");
     }
 
     private static String pick(List<String> all, Random random) {

@@ -8,11 +8,15 @@ import static org.awaitility.Awaitility.await;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.model.ImportMode;
+import dev.confab.rollout.RolloutPhase;
+import dev.confab.rollout.Step;
+import dev.confab.schema.Rule;
 import dev.confab.testing.TestSealKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -117,7 +121,7 @@ final class AgentTest {
         Files.writeString(home.resolve(".conf.confab-new-123"), "a secret");
 
         // when
-        Agent next = new Agent(bench.confab, AgentBench.NAMESPACE, bench.files(List.of(TO, KEY, RELOAD)));
+        Agent next = new Agent(bench.confab, bench.files(List.of(TO, KEY, RELOAD)), AgentBench.LONGEST);
         try (next) {
             next.follow();
             await().atMost(PATIENCE).until(next::isStarted);
@@ -285,6 +289,69 @@ final class AgentTest {
         assertThat(bench.rejection()).contains("pin");
         assertThat(bench.read("all.yaml")).isEqualTo("a: \"b\"\nconf: \"first\"\npin: 0\n");
         assertThat(bench.read("pin")).isEqualTo("0");
+    }
+
+    @Test
+    void shouldGiveASealedValueTheTypeOfItsRuleIfItFits() {
+        bench.own
+                .importValues(Map.of("debug", "false", "pin", "1234", "port", "587", "size", "many"), ImportMode.MERGE)
+                .join();
+        bench.confab
+                .schema("global")
+                .set(
+                        Rule.parse("debug", "type=boolean"),
+                        Rule.parse("port", "type=integer"),
+                        Rule.parse("size", "type=integer"))
+                .join();
+
+        bench.follow("to=~/a.yaml");
+
+        assertThat(bench.read("a.yaml").lines())
+                .contains("debug: false", "pin: \"1234\"", "port: 587", "size: \"many\"");
+    }
+
+    @Test
+    void shouldTryARefusedValueAgainWhenItIsPutAgain() throws IOException {
+        bench.follow(TO, KEY, "reload=grep -q first ~/conf || test -e ~/free");
+        bench.put("conf", "second");
+        await().atMost(PATIENCE).until(() -> bench.rejected().toString().contains("put the value again"));
+        Files.createFile(home.resolve("free"));
+
+        assertThat(bench.put("conf", "second")).isEmpty();
+
+        assertThat(bench.read("conf")).isEqualTo("second");
+    }
+
+    @Test
+    void shouldNoticeAnEditAndADeletionWithoutAnyChange() throws IOException {
+        bench.follow(bench.files(List.of(TO, KEY), List.of("to=~/copy", KEY)));
+
+        Files.delete(home.resolve("copy"));
+        Files.writeString(home.resolve("conf"), "a fix");
+
+        await().atMost(PATIENCE)
+                .until(() -> bench.rejected()
+                        .toString()
+                        .contains(home.resolve("conf") + " is not taken: the file was edited"));
+        assertThat(bench.rejection()).contains("was edited");
+        assertThat(List.of(bench.read("conf"), bench.read("copy"))).containsExactly("a fix", "first");
+    }
+
+    @Test
+    void shouldNotPromoteAValueThatStillWaitsForItsSplay() {
+        bench.follow(TO, KEY, RELOAD, "agent.splay=4s");
+        long begin = System.nanoTime();
+
+        String id = bench.confab
+                .rollout()
+                .put("prod", "conf", "crash")
+                .steps(Step.nodes(1))
+                .observe(Duration.ofSeconds(1))
+                .start()
+                .join();
+
+        await().atMost(PATIENCE).until(() -> bench.confab.rollout(id).status().phase() == RolloutPhase.ABORTED);
+        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThan(Duration.ofSeconds(4));
     }
 
     private String mode(String name) throws IOException {

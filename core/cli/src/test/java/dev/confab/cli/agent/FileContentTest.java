@@ -1,6 +1,7 @@
 package dev.confab.cli.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.Confab;
 import dev.confab.model.ImportMode;
@@ -152,6 +153,48 @@ final class FileContentTest {
         assertThat(bench.rejected().toString()).contains("no layer has this key", "has no keys");
         assertThat(bench.read("one")).isEqualTo("a");
         assertThat(json()).isEqualTo("{'conf':'a','region':'eu'}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            layers=global,prod/acme/edge | {'smtp-server':{'port':587,'host':'mail'},'smtpServers':2,'tag':'none'}
+            prefix=smtpServer            | {'port':587,'host':'mail'}
+            keep-placeholders=true       | {'smtp-server':{'port':587,'host':'${host:mail}'},'smtpServers':2,'tag':'${spring.application.name}'}
+            """)
+    void shouldGetPastAPlaceholderThatOnlySpringResolves(String option, String expected) {
+        bench.confab.map("global").put("tag", "none").join();
+        bench.confab.map("prod").put("tag", "${spring.application.name}").join();
+        set("smtp-server.port=587;smtp-server.host=${host:mail};smtpServers=2");
+
+        bench.follow(bench.files(List.of("to=~/a.json", option), List.of("to=~/frozen.json")));
+
+        assertThat(json()).isEqualTo(expected);
+        assertThat(bench.rejected()).singleElement().asString().contains("frozen.json", "--" + option.split("=", 2)[0]);
+    }
+
+    @Test
+    void shouldReadOnlyWhatItHasChosenAndWhatThatRefersTo() {
+        set("smtp.host=${host};host=a;other=1");
+        Agent agent = bench.follow("to=~/.env", "prefix=smtp", "layers=prod/acme/edge");
+
+        assertThat(bench.put("host", "b")).isEmpty();
+
+        assertThat(bench.read(".env")).isEqualTo("HOST='b'\n");
+        assertThat(agent.binds(AgentBench.NAMESPACE))
+                .accepts("host", "smtp.new")
+                .rejects("other");
+        assertThat(agent.binds("prod")).rejects("smtp.new");
+    }
+
+    @Test
+    void shouldWriteNoFileForAMistypedChoice() {
+        set("smtp.port=587;hosts[0]=a");
+
+        bench.follow(bench.files(List.of("to=~/a.json", "prefix=stmp"), List.of("to=~/b.json", "prefix=hosts")));
+
+        assertThat(bench.rejected().toString()).contains("no key is below stmp", "names a list");
+        assertThatThrownBy(() -> bench.follow("to=~/a.json", "layers=dev"))
+                .hasMessageContaining("prod/acme,prod,global");
     }
 
     private void set(String values) {

@@ -1,6 +1,7 @@
 package dev.confab.internal.node;
 
 import dev.confab.internal.health.NodeHealth;
+import dev.confab.internal.settings.BeanRejections.Blame;
 import dev.confab.internal.text.NameList;
 import dev.confab.runtime.ClusterReport;
 import dev.confab.runtime.ClusterReport.Voter;
@@ -147,7 +148,9 @@ public final class Diagnosis {
             add(
                     Code.VALUE_REJECTED,
                     "this application does not take a value: " + rejection,
-                    "it goes on with the last good one. Correct the value, or undo the change");
+                    node.reads().settings().beans().blameFor(rejection) == Blame.MACHINE
+                            ? ""
+                            : "it goes on with the last good one. Correct the value, or undo the change");
         }
         return this;
     }

@@ -115,6 +115,16 @@ public final class LayeredValues {
         return layers.namespaces();
     }
 
+    /** What counts with only those of its namespaces. Costs time in proportion to their keys. */
+    public LayeredValues only(Collection<String> chosen) {
+        return of(
+                new Layers(
+                        layers.overrides(),
+                        namespaces().stream().filter(chosen::contains).toList()),
+                keyring,
+                state);
+    }
+
     /** What counts without candidates. */
     public LayeredValues stable() {
         LayeredValues known = state.candidates().isEmpty() ? this : stable;

@@ -34,6 +34,13 @@ public final class BeanRejections {
     private final Supplier<CandidateFaults> faults;
     private final Map<Object, List<Rejected>> byOwner = new ConcurrentHashMap<>();
 
+    /** What somebody has to correct. */
+    public enum Blame {
+        VALUE,
+        /** Something on this machine, such as a full disk. The reason says what to do. */
+        MACHINE
+    }
+
     /**
      * One failure of a bean.
      *
@@ -41,10 +48,14 @@ public final class BeanRejections {
      * @param heldBack all changed keys that the bean has not applied
      * @param reason what was expected, without the value
      */
-    public record Failure(String bean, Set<String> causes, Set<String> heldBack, String reason) {}
+    public record Failure(String bean, Set<String> causes, Set<String> heldBack, String reason, Blame blame) {
+        public Failure(String bean, Set<String> causes, Set<String> heldBack, String reason) {
+            this(bean, causes, heldBack, reason, Blame.VALUE);
+        }
+    }
 
     /** @param heldBack in uniform spelling */
-    private record Rejected(List<String> namespaces, List<Rejection> rejections, Set<String> heldBack) {
+    private record Rejected(List<String> namespaces, List<Rejection> rejections, Set<String> heldBack, Blame blame) {
         boolean holdsBack(Change change) {
             return namespaces.contains(change.namespace())
                     ? heldBack.contains(KeyGroups.uniform(change.key()))
@@ -69,7 +80,9 @@ public final class BeanRejections {
         List<Rejected> before = now.isEmpty() ? byOwner.remove(owner) : byOwner.put(owner, now);
         List<Rejection> known =
                 before == null ? List.of() : flatten(before.stream()).toList();
-        flatten(now.stream()).filter(one -> !known.contains(one)).forEach(rejections::rejectedByBean);
+        flatten(now.stream())
+                .filter(one -> !known.contains(one))
+                .forEach(one -> rejections.rejectedByBean(one, blameFor(one)));
         for (Failure failure : failures) {
             failRollouts(
                     values,
@@ -118,6 +131,14 @@ public final class BeanRejections {
                 .findFirst();
     }
 
+    /** {@link Blame#VALUE} also for a rejection that is not of a bean. */
+    public Blame blameFor(Rejection rejection) {
+        return all().anyMatch(one ->
+                        one.blame() == Blame.MACHINE && one.rejections().contains(rejection))
+                ? Blame.MACHINE
+                : Blame.VALUE;
+    }
+
     private Stream<Rejected> all() {
         return byOwner.values().stream().flatMap(List::stream);
     }
@@ -132,7 +153,7 @@ public final class BeanRejections {
                                 key,
                                 values.failure(key).map(BindingError::reason).orElse(failure.reason()))))
                 .toList();
-        return new Rejected(values.namespaces(), each, uniform(failure.heldBack()));
+        return new Rejected(values.namespaces(), each, uniform(failure.heldBack()), failure.blame());
     }
 
     private static boolean isAmong(Set<String> uniform, LayeredValues values, String namespace, String key) {

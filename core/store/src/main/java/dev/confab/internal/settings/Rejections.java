@@ -110,9 +110,13 @@ final class Rejections {
     }
 
     /** Counts and says what a bean rejects anew. */
-    void rejectedByBean(Rejection rejection) {
+    void rejectedByBean(Rejection rejection, BeanRejections.Blame blame) {
         count.incrementAndGet();
-        tell(rejection, "the bean or file keeps what it had, and the next start may fail; put a good value");
+        tell(
+                rejection,
+                blame == BeanRejections.Blame.MACHINE
+                        ? "the value is not at fault"
+                        : "the bean or file keeps what it had, and the next start may fail; put a good value");
     }
 
     /** Says that something is not taken yet. */

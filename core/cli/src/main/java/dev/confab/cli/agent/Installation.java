@@ -1,0 +1,179 @@
+package dev.confab.cli.agent;
+
+import dev.confab.cli.TemporaryDirectory;
+import dev.confab.internal.text.Log;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** One attempt to give a group's files their content: check all, write all, rename all, reload. The first failure ends it. Used once. */
+final class Installation {
+
+    enum Outcome {
+        INSTALLED,
+        FAILED,
+        /** The reload has failed with the new files and passed with the old ones, so the content is probably at fault. */
+        REFUSED_BY_PROGRAM
+    }
+
+    private interface Step {
+        void run(ManagedFile file) throws IOException, InterruptedException;
+    }
+
+    private final List<ManagedFile> files;
+    private final CheckDirectories checkDirectories;
+    private final Optional<ShellCommand> reload;
+    private final List<ManagedFile> changed = new ArrayList<>();
+    private final Map<ManagedFile, RejectedException> failures = new HashMap<>();
+    private boolean hasReloadFailed;
+
+    Installation(List<ManagedFile> files, CheckDirectories checkDirectories) {
+        this.files = files;
+        this.checkDirectories = checkDirectories;
+        this.reload =
+                files.stream().flatMap(file -> file.reload().stream()).max(Comparator.comparing(ShellCommand::timeout));
+    }
+
+    /** Also tells each file its result. */
+    Outcome run() throws InterruptedException {
+        files.stream()
+                .filter(file -> !file.hasContent())
+                .forEach(file -> failures.put(file, Objects.requireNonNull(file.rejection())));
+        forEach(files.stream().filter(ManagedFile::hasContent).toList(), this::compare);
+        boolean isInstalled = failures.isEmpty() && check() && replace() && reload();
+        Outcome outcome = isInstalled ? Outcome.INSTALLED : undo();
+        rejectTheOthers();
+        files.forEach(file -> file.onAttempt(failures.get(file)));
+        return outcome;
+    }
+
+    /** For a file that was missing: the program may have read its directory meanwhile. Returns whether that has passed. */
+    boolean reloadFor(List<ManagedFile> rewritten) throws InterruptedException {
+        return reload.isEmpty() || (forEach(rewritten, file -> file.target().backUp()) && reload());
+    }
+
+    private void compare(ManagedFile file) throws IOException {
+        if (!file.target().begin(file.content())) {
+            changed.add(file);
+            file.requirePrivacy();
+        }
+    }
+
+    private boolean check() throws InterruptedException {
+        List<ManagedFile> checked =
+                files.stream().filter(file -> file.check().isPresent()).toList();
+        if (changed.isEmpty() || checked.isEmpty()) {
+            return true;
+        }
+        try (TemporaryDirectory directory = checkDirectories.create(files.get(0).path())) {
+            Mirror mirror = Mirror.of(files, directory.path());
+            return forEach(
+                    checked, file -> check(file, mirror.placeOf(file.target().path())));
+        } catch (IOException | UncheckedIOException e) {
+            return fail(
+                    changed,
+                    RejectedException.ofMachine("the files for the check cannot be written (" + e
+                            + "); free some space, or give --check-directory"));
+        } catch (RejectedException e) {
+            return fail(changed, e);
+        }
+    }
+
+    /** An unchanged file may include a changed one, so it is checked too. That does not count if it fails without the change as well. */
+    private void check(ManagedFile file, Path candidate) throws InterruptedException {
+        ShellCommand command = file.check().orElseThrow();
+        Optional<RejectedException> failure = command.run(candidate);
+        if (failure.isEmpty() && !Files.exists(candidate)) { // a check such as "! grep" passes then
+            throw RejectedException.ofMachine(
+                    "$CONFAB_FILE was deleted during the check; run only one agent for a file");
+        } else if (failure.isPresent()
+                && (changed.contains(file) || command.run(file.path()).isEmpty())) {
+            throw files.size() == 1
+                    ? failure.get()
+                    : failure.get()
+                            .with(
+                                    "the group's new files are beside $CONFAB_FILE, and the live paths hold the old ones");
+        }
+    }
+
+    private boolean replace() throws InterruptedException {
+        Map<ManagedFile, Path> temporaries = new HashMap<>();
+        return forEach(changed, file -> temporaries.put(file, file.target().writeTemporary(file.content())))
+                && (reload.isEmpty() || forEach(changed, file -> file.target().backUp()))
+                && forEach(
+                        changed,
+                        file -> file.target().replaceBy(Objects.requireNonNull(temporaries.get(file)), file.content()));
+    }
+
+    /** Also makes up for a reload that was cut short. */
+    private boolean reload() throws InterruptedException {
+        List<ManagedFile> due = due();
+        if (due.isEmpty()) {
+            return true;
+        }
+        Optional<RejectedException> failure =
+                reload.orElseThrow().run(due.get(0).path());
+        if (failure.isPresent()) {
+            hasReloadFailed = true;
+            return fail(due, failure.get());
+        }
+        Log.of(Agent.class).info("ran the reload command for {}", due.get(0).path());
+        return forEach(due, file -> file.target().onReloaded());
+    }
+
+    /** The old files come back, and the command runs for them: it may have stopped the program. */
+    private Outcome undo() throws InterruptedException {
+        forEach(changed, file -> file.target().deleteTemporaries());
+        List<ManagedFile> restored = new ArrayList<>();
+        forEach(due(), file -> {
+            if (file.target().restore()) {
+                restored.add(file);
+            }
+        });
+        changed.addAll(restored);
+        return !restored.isEmpty() && reload() && hasReloadFailed ? Outcome.REFUSED_BY_PROGRAM : Outcome.FAILED;
+    }
+
+    private List<ManagedFile> due() {
+        return files.stream()
+                .filter(file -> reload.isPresent() && file.target().isReloadDue())
+                .toList();
+    }
+
+    private void rejectTheOthers() {
+        files.stream().filter(failures::containsKey).findFirst().ifPresent(culprit -> {
+            RejectedException cause = Objects.requireNonNull(failures.get(culprit));
+            String text = "the file changes only together with " + culprit.path() + ", which is rejected: ";
+            fail(changed, new RejectedException(null, text + cause.getMessage(), cause.blame));
+        });
+    }
+
+    /** Returns whether the step has passed for all of them. */
+    private boolean forEach(List<ManagedFile> some, Step step) throws InterruptedException {
+        boolean hasPassed = true;
+        for (ManagedFile file : some) {
+            try {
+                step.run(file);
+            } catch (IOException e) {
+                hasPassed = fail(List.of(file), DiskFaults.explain(file.target().path(), e));
+            } catch (RejectedException e) {
+                hasPassed = fail(List.of(file), e);
+            }
+        }
+        return hasPassed;
+    }
+
+    /** Returns false. A file's first reason stays. */
+    private boolean fail(List<ManagedFile> some, RejectedException reason) {
+        some.forEach(file -> failures.putIfAbsent(file, reason));
+        return false;
+    }
+}
