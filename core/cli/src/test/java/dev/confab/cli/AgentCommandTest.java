@@ -131,6 +131,8 @@ final class AgentCommandTest {
             a --to=a.conf --seeds=127.0.0.1:1                       | add --key KEY
             a --to=a.json --seeds=127.0.0.1:1 --mode=rw             | --mode must
             a --to=a.json --seeds=127.0.0.1:1 --command-timeout=x   | --command-timeout is not usable
+            a --to=a.json --seeds=127.0.0.1:1 --splay=6m            | --splay must be at most 5m
+            a --to=a.json --seeds=127.0.0.1:1 --key=a --prefix=b    | either --key or --prefix
             a --to=a.json --seeds=127.0.0.1:1 --listen=127.0.0.1:1  | an agent never votes
             """)
     void shouldNameAnOptionThatIsWrong(String options, String complaint) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.fixtures.FreePorts;
 import dev.confab.model.ImportMode;
 import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
@@ -41,12 +42,13 @@ final class AgentTest {
     @TempDir
     private Path home;
 
+    private final String address = FreePorts.address();
     private AgentBench bench;
 
     @BeforeEach
     void start() {
         ConfabOptions options = ConfabOptions.builder()
-                .listen("127.0.0.1:0")
+                .listen(address)
                 .unseal("prod/acme", SEAL.key())
                 .build();
         bench = new AgentBench(Confab.start(options).awaitReady(PATIENCE), home);
@@ -339,19 +341,27 @@ final class AgentTest {
 
     @Test
     void shouldNotPromoteAValueThatStillWaitsForItsSplay() {
-        bench.follow(TO, KEY, RELOAD, "agent.splay=4s");
-        long begin = System.nanoTime();
+        ConfabOptions options = ConfabOptions.builder()
+                .node("edge")
+                .listen("127.0.0.1:0")
+                .seeds(address)
+                .build();
+        try (AgentBench follower = new AgentBench(Confab.start(options).awaitReady(PATIENCE), home)) {
+            follower.follow(TO, KEY, RELOAD, "agent.splay=8s");
+            long begin = System.nanoTime();
 
-        String id = bench.confab
-                .rollout()
-                .put("prod", "conf", "crash")
-                .steps(Step.nodes(1))
-                .observe(Duration.ofSeconds(1))
-                .start()
-                .join();
+            String id = bench.confab
+                    .rollout()
+                    .put("prod", "conf", "crash")
+                    .steps(Step.nodes(1))
+                    .observe(Duration.ofSeconds(1))
+                    .start()
+                    .join();
 
-        await().atMost(PATIENCE).until(() -> bench.confab.rollout(id).status().phase() == RolloutPhase.ABORTED);
-        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThan(Duration.ofSeconds(4));
+            await().atMost(PATIENCE)
+                    .until(() -> bench.confab.rollout(id).status().phase() == RolloutPhase.ABORTED);
+            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThan(Duration.ofSeconds(8));
+        }
     }
 
     private String mode(String name) throws IOException {
