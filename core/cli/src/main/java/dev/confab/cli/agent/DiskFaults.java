@@ -15,11 +15,13 @@ final class DiskFaults {
     private DiskFaults() {}
 
     /** Call it before temporary files are deleted, while a full disk is still full. */
-    static RejectedException explain(Path file, IOException cause) {
-        return RejectedException.ofMachine("the file cannot be replaced: " + advice(file, cause));
+    static RejectedException explain(Path file, Exception cause) {
+        return cause instanceof RejectedException explained
+                ? explained
+                : RejectedException.ofMachine("the file cannot be replaced: " + advice(file, cause));
     }
 
-    private static String advice(Path file, IOException cause) {
+    private static String advice(Path file, Exception cause) {
         Path directory = Objects.requireNonNullElse(file.getParent(), file);
         if (Files.notExists(directory)) {
             return "its directory " + directory + " is missing; create it";

@@ -3,11 +3,9 @@ package dev.confab.cli.agent;
 import dev.confab.cli.agent.Installation.Outcome;
 import dev.confab.cli.agent.ManagedFile.Change;
 import dev.confab.internal.replica.LayeredValues;
-import dev.confab.internal.settings.BeanRejections.Blame;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -93,10 +91,10 @@ final class FileGroup {
         Outcome outcome = new Installation(files, checkDirectories).run();
         if (outcome == Outcome.INSTALLED) {
             state = State.INSTALLED;
-        } else if (outcome == Outcome.REFUSED_BY_PROGRAM && ++refusals == REFUSALS_MAX) {
+        } else if (outcome == Outcome.REFUSED_BY_PROGRAM && ++refusals >= REFUSALS_MAX) {
             giveUp();
         } else {
-            retryLater();
+            retryLater(outcome == Outcome.BLOCKED ? MACHINE_RETRY_MAX : RETRY_MAX);
         }
         return true;
     }
@@ -106,8 +104,8 @@ final class FileGroup {
                 files.stream().filter(file -> file.target().compareWithDisk()).toList();
         if (!rewritten.isEmpty()
                 && !new Installation(files, checkDirectories).reloadFor(rewritten)
-                && state == State.INSTALLED) {
-            restart(State.RETRYING);
+                && state != State.CHANGED) {
+            retryLater(RETRY_MIN);
         }
     }
 
@@ -121,12 +119,7 @@ final class FileGroup {
         }
     }
 
-    private void retryLater() {
-        boolean isMachineAtFault = files.stream()
-                .map(ManagedFile::rejection)
-                .filter(Objects::nonNull)
-                .allMatch(reason -> reason.blame == Blame.MACHINE);
-        Duration longest = isMachineAtFault ? MACHINE_RETRY_MAX : RETRY_MAX;
+    private void retryLater(Duration longest) {
         state = State.RETRYING;
         delayNanos = Math.min(Math.max(2 * delayNanos, RETRY_MIN.toNanos()), longest.toNanos());
         retryAtNanos = nanoTime.getAsLong() + delayNanos;

@@ -1,6 +1,7 @@
 package dev.confab.cli.agent;
 
 import dev.confab.cli.TemporaryDirectory;
+import dev.confab.internal.settings.BeanRejections.Blame;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,10 +17,14 @@ import java.util.Optional;
 
 /** One attempt to give a group's files their content: check all, write all, rename all, reload. The first failure ends it. Used once. */
 final class Installation {
+    private static final String GROUP_ADVICE =
+            "the group's new files are beside $CONFAB_FILE, and the live paths hold the old ones";
 
     enum Outcome {
         INSTALLED,
         FAILED,
+        /** By a fault of the machine, and without disturbing the program. */
+        BLOCKED,
         /** The reload has failed with the new files and passed with the old ones, so the content is probably at fault. */
         REFUSED_BY_PROGRAM
     }
@@ -33,7 +38,7 @@ final class Installation {
     private final Optional<ShellCommand> reload;
     private final List<ManagedFile> changed = new ArrayList<>();
     private final Map<ManagedFile, RejectedException> failures = new HashMap<>();
-    private boolean hasReloadFailed;
+    private int reloads;
 
     Installation(List<ManagedFile> files, CheckDirectories checkDirectories) {
         this.files = files;
@@ -48,7 +53,11 @@ final class Installation {
                 .filter(file -> !file.hasContent())
                 .forEach(file -> failures.put(file, Objects.requireNonNull(file.rejection())));
         forEach(files.stream().filter(ManagedFile::hasContent).toList(), this::compare);
-        boolean isInstalled = failures.isEmpty() && check() && replace() && reload();
+        boolean isInstalled = failures.isEmpty()
+                && check()
+                && replace()
+                && reload()
+                && forEach(files, file -> file.target().onInstalled(file.content()));
         Outcome outcome = isInstalled ? Outcome.INSTALLED : undo();
         rejectTheOthers();
         files.forEach(file -> file.onAttempt(failures.get(file)));
@@ -91,22 +100,25 @@ final class Installation {
     private void check(ManagedFile file, Path candidate) throws InterruptedException {
         ShellCommand command = file.check().orElseThrow();
         Optional<RejectedException> failure = command.run(candidate);
-        if (failure.isEmpty() && !Files.exists(candidate)) { // a check such as "! grep" passes then
-            throw RejectedException.ofMachine(
-                    "$CONFAB_FILE was deleted during the check; run only one agent for a file");
-        } else if (failure.isPresent()
-                && (changed.contains(file) || command.run(file.path()).isEmpty())) {
-            throw files.size() == 1
-                    ? failure.get()
-                    : failure.get()
-                            .with(
-                                    "the group's new files are beside $CONFAB_FILE, and the live paths hold the old ones");
+        if (failure.isEmpty()) {
+            if (!Files.exists(candidate)) { // a check such as "! grep" passes then
+                throw RejectedException.ofMachine(
+                        "$CONFAB_FILE was deleted during the check; run only one agent for a file");
+            }
+        } else if (changed.contains(file) || command.run(file.path()).isEmpty()) {
+            throw files.size() == 1 ? failure.get() : failure.get().with(GROUP_ADVICE);
+        } else {
+            Log.of(Agent.class)
+                    .warn(
+                            "{} fails its check with and without this change, so that check does not stop it",
+                            file.path());
         }
     }
 
     private boolean replace() throws InterruptedException {
         Map<ManagedFile, Path> temporaries = new HashMap<>();
         return forEach(changed, file -> temporaries.put(file, file.target().writeTemporary(file.content())))
+                && forEach(changed, file -> file.target().requireUnedited()) // a check takes time
                 && (reload.isEmpty() || forEach(changed, file -> file.target().backUp()))
                 && forEach(
                         changed,
@@ -119,10 +131,10 @@ final class Installation {
         if (due.isEmpty()) {
             return true;
         }
+        reloads++;
         Optional<RejectedException> failure =
                 reload.orElseThrow().run(due.get(0).path());
         if (failure.isPresent()) {
-            hasReloadFailed = true;
             return fail(due, failure.get());
         }
         Log.of(Agent.class).info("ran the reload command for {}", due.get(0).path());
@@ -139,7 +151,12 @@ final class Installation {
             }
         });
         changed.addAll(restored);
-        return !restored.isEmpty() && reload() && hasReloadFailed ? Outcome.REFUSED_BY_PROGRAM : Outcome.FAILED;
+        boolean hasOfferedNewFiles = reloads > 0;
+        if (!restored.isEmpty() && reload() && hasOfferedNewFiles) {
+            return Outcome.REFUSED_BY_PROGRAM;
+        }
+        boolean isMachineAtFault = failures.values().stream().allMatch(reason -> reason.blame == Blame.MACHINE);
+        return isMachineAtFault && reloads == 0 ? Outcome.BLOCKED : Outcome.FAILED;
     }
 
     private List<ManagedFile> due() {
@@ -162,10 +179,8 @@ final class Installation {
         for (ManagedFile file : some) {
             try {
                 step.run(file);
-            } catch (IOException e) {
+            } catch (IOException | RuntimeException e) {
                 hasPassed = fail(List.of(file), DiskFaults.explain(file.target().path(), e));
-            } catch (RejectedException e) {
-                hasPassed = fail(List.of(file), e);
             }
         }
         return hasPassed;

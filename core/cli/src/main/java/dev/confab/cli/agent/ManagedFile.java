@@ -5,6 +5,7 @@ import dev.confab.internal.settings.BeanRejections;
 import dev.confab.internal.settings.BeanRejections.Failure;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.text.Log;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -111,7 +112,7 @@ final class ManagedFile {
     }
 
     /** @throws RejectedException if the file would show a sealed value to all users */
-    void requirePrivacy() {
+    void requirePrivacy() throws IOException {
         if (secretKey != null && !options.exposeSecrets() && target.isWorldReadable()) {
             throw new RejectedException(
                     secretKey,
@@ -124,7 +125,7 @@ final class ManagedFile {
     void onAttempt(@Nullable RejectedException failure) {
         if (content != null) {
             rejection = failure;
-            isWritten |= target.wasLeftWith(content);
+            isWritten |= failure == null || target.wasLeftWith(content);
         }
     }
 

@@ -4,7 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.confab.internal.text.Log;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -41,6 +41,7 @@ final class Mirror {
             mirror.add(file);
         }
         if (FileAccess.isPosix(root)) {
+            mirror.addDirectoriesWithLinks();
             for (Path directory : mirror.directories) {
                 mirror.linkEntries(directory);
             }
@@ -71,6 +72,26 @@ final class Mirror {
         Stream.iterate(real, Objects::nonNull, Path::getParent).forEach(directories::add);
     }
 
+    /** Such as {@code sites-enabled} beside {@code nginx.conf}: as a link, it would lead to the live files. */
+    private void addDirectoriesWithLinks() throws IOException {
+        for (Path parent : files.stream().map(Mirror::parentOf).distinct().toList()) {
+            for (Path neighbour : entriesOf(parent)) {
+                if (Files.isDirectory(neighbour, NOFOLLOW_LINKS)
+                        && entriesOf(neighbour).stream().map(Mirror::resolved).anyMatch(files::contains)) {
+                    addDirectory(neighbour);
+                }
+            }
+        }
+    }
+
+    private static Path resolved(Path entry) {
+        try {
+            return Files.isSymbolicLink(entry) ? entry.toRealPath() : entry;
+        } catch (IOException e) {
+            return entry; // a broken link
+        }
+    }
+
     private void linkEntries(Path directory) throws IOException {
         List<Path> entries = entriesOf(directory);
         if (entries.size() > LINKS_PER_DIRECTORY_MAX) {
@@ -88,9 +109,9 @@ final class Mirror {
         }
     }
 
-    /** A link to a changed file, as in {@code sites-enabled}, must lead to the new content. */
-    private Path destinationOf(Path entry) throws IOException {
-        Path real = Files.isSymbolicLink(entry) && Files.exists(entry) ? entry.toRealPath() : entry;
+    /** A link to a changed file must lead to the new content. */
+    private Path destinationOf(Path entry) {
+        Path real = resolved(entry);
         return files.contains(real) || directories.contains(real) ? placeOf(real) : entry;
     }
 
@@ -111,11 +132,11 @@ final class Mirror {
         }
     }
 
-    /** Empty if this user may only pass through the directory. */
+    /** Empty if it is gone, or if this user may only pass through the directory. */
     private static List<Path> entriesOf(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.limit(LINKS_PER_DIRECTORY_MAX + 1).toList();
-        } catch (AccessDeniedException e) {
+        } catch (FileSystemException e) {
             return List.of();
         }
     }

@@ -29,15 +29,16 @@ final class TargetFile {
 
     private final Path named;
     private Path path; // without links
-    private FileAccess access; // as last seen, so that a deleted file gets it again
-    private byte @Nullable [] left; // what the last attempt has left on disk; null if no file
+    private byte @Nullable [] left; // what the last attempt has left on disk, to notice an edit; null if no file
+    private byte @Nullable [] accepted; // what comes back after a deletion: the last good content, never an edit
+    private FileAccess acceptedAccess;
     private @Nullable RejectedException drift;
 
     /** @param access what it gets if it has never existed */
     TargetFile(Path named, FileAccess access) {
         this.named = named;
         this.path = named;
-        this.access = access;
+        this.acceptedAccess = access;
     }
 
     /** Begins an attempt to install that content, and returns whether the file has it already. */
@@ -45,19 +46,30 @@ final class TargetFile {
         drift = null;
         locate();
         deleteTemporaries();
-        if (hasContent(content)) {
-            left = content;
-            return true;
-        } else if (Files.exists(path) && (left == null || !hasContent(left))) {
-            left = readFound(path);
+        left = read(content);
+        if (accepted == null) { // an agent may start while the value is bad
+            accept(left);
         }
-        return false;
+        return wasLeftWith(content);
+    }
+
+    /** Ends an attempt that has passed. */
+    void onInstalled(byte[] content) throws IOException {
+        accept(left == null ? null : content);
+    }
+
+    private void accept(byte @Nullable [] content) throws IOException {
+        accepted = content;
+        acceptedAccess = access();
+    }
+
+    private FileAccess access() throws IOException {
+        return FileAccess.isPosix(path) && Files.exists(path) ? FileAccess.of(path) : acceptedAccess;
     }
 
     private void locate() throws IOException {
         if (Files.isRegularFile(named)) {
             path = named.toRealPath();
-            access = FileAccess.isPosix(path) ? FileAccess.of(path) : access;
         } else if (!Files.exists(named, NOFOLLOW_LINKS)) {
             path = Objects.requireNonNull(named.getParent()).toRealPath().resolve(named.getFileName());
         } else if (Files.exists(named) || Files.exists(path, NOFOLLOW_LINKS)) { // else a link's file was deleted
@@ -72,23 +84,27 @@ final class TargetFile {
                 && Arrays.equals(Files.readAllBytes(path), content);
     }
 
-    private static byte @Nullable [] readFound(Path file) throws IOException {
-        return Files.isReadable(file) && Files.size(file) <= FOUND_BYTES_MAX ? Files.readAllBytes(file) : null;
+    /** Returns what is on disk; if that is the likely content, without a copy or a limit. */
+    private byte @Nullable [] read(byte @Nullable [] likely) throws IOException {
+        if (likely != null && hasContent(likely)) {
+            return likely;
+        }
+        return Files.isReadable(path) && Files.size(path) <= FOUND_BYTES_MAX ? Files.readAllBytes(path) : null;
     }
 
     boolean wasLeftWith(byte[] content) {
         return Arrays.equals(left, content);
     }
 
-    boolean isWorldReadable() {
-        return FileAccess.isPosix(path) && access.mode().contains(PosixFilePermission.OTHERS_READ);
+    boolean isWorldReadable() throws IOException {
+        return FileAccess.isPosix(path) && access().mode().contains(PosixFilePermission.OTHERS_READ);
     }
 
     /** Writes checked content beside the file, and returns where. */
     Path writeTemporary(byte[] content) throws IOException {
         Path temporary = Files.createTempFile(path.getParent(), prefix(), ""); // the JDK makes it private
         Files.write(temporary, content, WRITE, SYNC);
-        access.applyTo(temporary);
+        access().applyTo(temporary);
         return temporary;
     }
 
@@ -111,7 +127,7 @@ final class TargetFile {
 
     void onReloaded() throws IOException {
         Files.deleteIfExists(backup());
-        left = Files.exists(path) ? left : null; // a reload may consume its file
+        left = read(left); // a reload may rewrite its file or consume it, which is no edit or deletion
     }
 
     /** Returns whether there was an old file to put back. A reload stays due. */
@@ -120,35 +136,44 @@ final class TargetFile {
             return false;
         }
         Renames.move(Files.createLink(path.resolveSibling(prefix() + 0), backup()), path, ATOMIC_MOVE);
-        left = readFound(path);
+        left = read(accepted);
         return true;
     }
 
     /** Writes a deleted file again, and returns whether it has. An edited one stays, and is a {@link #drift}. */
     boolean compareWithDisk() {
         drift = null;
-        if (left == null) {
-            return false;
-        }
         try {
-            locate();
-            if (!Files.exists(path)) {
-                deleteTemporaries();
-                Renames.move(writeTemporary(left), path); // not over a file that an editor has saved meanwhile
-                Log.of(Agent.class).warn("{} was deleted; wrote it again", named);
+            if (accepted != null && !Files.exists(named)) {
+                writeAgain(accepted);
                 return true;
-            } else if (!hasContent(left)) {
-                Files.deleteIfExists(backup()); // if the next change fails, the edit is what comes back
-                drift = RejectedException.ofMachine(
-                        "the file was edited on this machine, and stays so until the next"
-                                + " change or the agent's next start; put the edit into the cluster, or delete the file to undo it");
+            } else if (left != null && Files.exists(named)) {
+                locate();
+                requireUnedited();
+                acceptedAccess = Arrays.equals(left, accepted) ? access() : acceptedAccess;
             }
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             drift = DiskFaults.explain(path, e);
-        } catch (RejectedException e) {
-            drift = e;
         }
         return false;
+    }
+
+    private void writeAgain(byte[] content) throws IOException {
+        locate();
+        deleteTemporaries();
+        Renames.move(writeTemporary(content), path); // not over a file that an editor has saved meanwhile
+        left = content;
+        Log.of(Agent.class).warn("{} was deleted; wrote it again", named);
+    }
+
+    /** @throws RejectedException if somebody has edited the file since the agent last looked */
+    void requireUnedited() throws IOException {
+        if (left != null && Files.exists(path) && !hasContent(left)) {
+            Files.deleteIfExists(backup()); // if the next change fails, the edit is what comes back
+            throw RejectedException.ofMachine(
+                    "the file was edited on this machine, and stays so until the next"
+                            + " change or the agent's next start; put the edit into the cluster, or delete the file to undo it");
+        }
     }
 
     /** Why the file is not as the agent has left it; null if it is. */

@@ -76,6 +76,20 @@ final class CheckTest {
     }
 
     @Test
+    void shouldShowACheckTheNewFileBehindALinkOfAnotherDirectory() throws Exception {
+        Path site = Files.writeString(
+                Files.createDirectory(home.resolve("available")).resolve("site"), "first");
+        Files.createSymbolicLink(Files.createDirectory(home.resolve("enabled")).resolve("site"), site);
+        SteppedGroup group = new SteppedGroup(
+                bench,
+                List.of("to=~/conf", "key=conf", "reload=true", BESIDE + "grep -q first enabled/*"),
+                List.of("to=" + site, "key=other", "reload=true"));
+
+        assertThat(group.put("other", "bad")).contains("the check command exited with 1");
+        assertThat(site).hasContent("first");
+    }
+
+    @Test
     void shouldNotLetTheCheckOfAnUnchangedFileBlockItsOwnRepair() throws Exception {
         Files.writeString(home.resolve("conf"), "first");
 

@@ -130,6 +130,44 @@ final class FileGroupTest {
     }
 
     @Test
+    void shouldBringBackNeitherTheContentNorTheModeOfAnEdit() throws Exception {
+        SteppedGroup group =
+                new SteppedGroup(bench, List.of("to=~/conf", "key=conf", "check=grep -q first \"$CONFAB_FILE\""));
+        Path file = Files.writeString(home.resolve("conf"), "a fix");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        group.put("conf", "bad");
+        group.afterMinutes(1);
+
+        Files.delete(file);
+        group.afterMinutes(1);
+
+        assertThat(file).hasContent("first");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+    }
+
+    @Test
+    void shouldKeepAnEditThatIsSavedDuringTheCheck() throws Exception {
+        Files.writeString(home.resolve("conf"), "old");
+
+        SteppedGroup group = new SteppedGroup(bench, List.of("to=~/conf", "key=conf", "check=printf fix > ~/conf"));
+
+        assertThat(group.afterMinutes(5)).contains("was edited");
+        assertThat(bench.read("conf")).isEqualTo("fix");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rm ~/conf", "echo more >> ~/conf"})
+    void shouldLetAReloadChangeItsFile(String command) throws Exception {
+        List<String> file = List.of("to=~/conf", "key=conf", "reload=cat ~/conf >> ~/loaded; " + command);
+
+        assertThat(new SteppedGroup(bench, file).afterMinutes(5)).isEmpty();
+
+        assertThat(bench.read("loaded")).isEqualTo("first");
+        assertThat(bench.follow(bench.files(file)).isReady()).isTrue();
+    }
+
+    @Test
     void shouldNameAMissingDirectoryAndWriteSoonAfterItIsMade() throws Exception {
         SteppedGroup group = new SteppedGroup(bench, List.of("to=~/etc/conf", "key=conf"));
         assertThat(group.afterMinutes(200)).startsWith("MACHINE").endsWith("etc is missing; create it");
