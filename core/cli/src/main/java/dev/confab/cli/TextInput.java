@@ -29,22 +29,42 @@ public final class TextInput {
     private TextInput() {}
 
     /**
-     * Returns the text of a value, without a byte order mark and without one line break at its end. Warns if it is empty.
+     * Returns the text of a value, without a byte order mark and without one line break at its end. Warns if it is empty, or if a text
+     * of several lines loses its line break.
      *
      * @param requireSize is told the least size in bytes as a large value is read, and throws if the cluster allows no such value
      * @throws IllegalArgumentException if the file is not UTF-8
      */
-    public static String value(Path file, ConfabCommand program, IntConsumer requireSize) {
+    static String value(Path file, ConfabCommand program, IntConsumer requireSize) {
+        String text = text(file, program, requireSize);
+        String value = withoutLineBreak(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
+        if (text.endsWith("\n") && value.contains("\n") && !value.endsWith("\n")) {
+            program.warn("the last line break of " + name(file)
+                    + " is dropped, but programs such as haproxy, ssh and cron need it; add --raw to keep it");
+        }
+        warnIfEmpty(value, file, program);
+        return value;
+    }
+
+    /** As {@link #value}, but keeps every character. */
+    static String rawValue(Path file, ConfabCommand program, IntConsumer requireSize) {
+        String value = text(file, program, requireSize);
+        warnIfEmpty(value, file, program);
+        return value;
+    }
+
+    private static String text(Path file, ConfabCommand program, IntConsumer requireSize) {
         InputStream in = program.console().in();
         int sizeMax = Math.toIntExact(Limit.VALUE_BYTES.byDefault()) + DROPPED_BYTES_MAX;
-        String text = utf8(read(file, in, sizeMax, size -> requireSize.accept(size - DROPPED_BYTES_MAX)))
+        return utf8(read(file, in, sizeMax, size -> requireSize.accept(size - DROPPED_BYTES_MAX)))
                 .orElseThrow(() -> new IllegalArgumentException(
                         "a value must be UTF-8 text, " + name(file) + " is not; save it as UTF-8"));
-        String value = withoutLineBreak(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
+    }
+
+    private static void warnIfEmpty(String value, Path file, ConfabCommand program) {
         if (value.isEmpty()) { // as after a failed command in a pipe
             program.warn(name(file) + " is empty, so the value is the empty text");
         }
-        return value;
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.confab.cli.client;
 import dev.confab.cli.ConfabCommand;
 import dev.confab.cli.Failure;
 import dev.confab.cli.RefusedException;
+import dev.confab.cli.WarningFilter;
 import dev.confab.cli.access.GrantScope;
 import dev.confab.cli.write.Written;
 import dev.confab.internal.api.Problem;
@@ -367,13 +368,22 @@ public final class ClusterClient implements ClusterReader {
      */
     public Outgoing sealIfNeeded(
             String namespace, Map<String, ? extends @Nullable String> values, boolean isReplacing) {
+        return sealIfNeeded(namespace, values, isReplacing, WarningFilter.NONE);
+    }
+
+    /** The same, with only those warnings about the plaintext that pass the filter. */
+    public Outgoing sealIfNeeded(
+            String namespace,
+            Map<String, ? extends @Nullable String> values,
+            boolean isReplacing,
+            WarningFilter filter) {
         Optional<PublicSealKey> key = member().isPresent() ? Optional.empty() : sealKey(namespace);
         if (key.isEmpty()) {
             return new Outgoing(withoutNulls(values.keySet(), values), Optional.empty());
         }
         withoutNulls(values.keySet(), values)
                 .forEach((name, value) ->
-                        ValueSyntax.warning(namespace, name, value, true).ifPresent(program::warn));
+                        ValueSyntax.warning(namespace, name, value, true).ifPresent(filter.printer(program)));
         ClientSealing sealing = sealing(namespace);
         return new Outgoing(
                 withoutNulls(values.keySet(), sealing.seal(key.get(), values)),

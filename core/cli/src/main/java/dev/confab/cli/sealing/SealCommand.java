@@ -2,9 +2,11 @@ package dev.confab.cli.sealing;
 
 import dev.confab.cli.ClusterCommand;
 import dev.confab.cli.ProgramCommand;
+import dev.confab.cli.RawOption;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.cli.TextInput;
+import dev.confab.cli.WarningFilter;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.format.ConfigFile;
 import dev.confab.format.ConfigFormat;
@@ -13,9 +15,11 @@ import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import dev.confab.sealing.PublicSealKey;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -24,7 +28,7 @@ import picocli.CommandLine.Parameters;
                 "Encrypts a value, or all values in a file, for a sealed namespace. Writes nothing to the cluster.",
         footer = {
             "  confab seal prod/acme/orders db.password",
-            "  confab seal prod/acme/orders tls.key --file server.key --public-key acme.pub",
+            "  confab seal prod/acme/orders tls.key --file server.key --raw --public-key acme.pub",
             "  confab seal prod/acme/orders --values secrets.yml --public-key acme.pub"
         })
 public final class SealCommand extends ProgramCommand {
@@ -42,8 +46,11 @@ public final class SealCommand extends ProgramCommand {
     @Option(
             names = "--file",
             paramLabel = "FILE",
-            description = "Where the value of KEY is, - for standard input; one line break at its end is dropped.")
+            description = "Where the value of KEY is, - for standard input; only --raw keeps its last line break.")
     private @Nullable Path file;
+
+    @Mixin
+    private RawOption raw = new RawOption();
 
     @Option(
             names = "--values",
@@ -73,6 +80,9 @@ public final class SealCommand extends ProgramCommand {
         if (values != null && TextInput.isStandardInput(values) && program().isJson()) {
             throw new IllegalArgumentException("--values - prints the sealed file, so leave out --json");
         }
+        if (values != null && raw.isGiven()) {
+            throw new IllegalArgumentException("--raw is for the value of one KEY; leave it out with --values");
+        }
         if (("/" + namespace + "/").contains("//")) {
             throw new IllegalArgumentException("a namespace must have no empty segment and no slash at its ends, was \""
                     + Escapes.line(namespace) + "\"; sealed values open only under the exact name");
@@ -80,8 +90,9 @@ public final class SealCommand extends ProgramCommand {
         PublicSealKey sealTo = publicKey != null
                 ? PublicSealKey.pem(publicKey)
                 : program().use(program().settings().url(), false, false, this::presentKey);
-        Sealer sealer = new Sealer(namespace, sealTo, program().keyFiles(), program()::warn);
-        Report report = values != null ? sealFile(sealer, values) : sealValue(sealer, String.valueOf(key));
+        Report report = values != null
+                ? sealFile(sealer(sealTo, WarningFilter.NONE), values)
+                : sealValue(sealTo, String.valueOf(key));
         return finish(report.with("", Json.object("namespace", namespace, "keyId", sealTo.id())));
     }
 
@@ -92,17 +103,24 @@ public final class SealCommand extends ProgramCommand {
         return cluster.sealKey(namespace).orElseThrow(() -> new RefusedException(SealingCommand.notSealed(namespace)));
     }
 
-    private Report sealValue(Sealer sealer, String name) {
-        String sealed = sealer.seal(name, value(name));
+    private Sealer sealer(PublicSealKey sealTo, WarningFilter filter) {
+        return new Sealer(namespace, sealTo, program().keyFiles(), filter.printer(program()));
+    }
+
+    private Report sealValue(PublicSealKey sealTo, String name) {
+        String value = value(name);
+        Sealer sealer = sealer(sealTo, raw.filter(namespace, Map.of(name, value)));
+        String sealed = sealer.seal(name, value);
         sealer.requireAllSealed();
-        return Report.done(sealed + "\n", Json.object("key", name, "sealedText", sealed));
+        // put --raw would keep a line break, and a sealed text must have none.
+        return Report.done(raw.isGiven() ? sealed : sealed + "\n", Json.object("key", name, "sealedText", sealed));
     }
 
     private String value(String name) {
         if (file == null) {
             return program().console().askSecret(name);
         }
-        String text = TextInput.value(file, program(), size -> {
+        String text = raw.read(file, program(), size -> {
             throw new RefusedException("the value of " + name + " has " + size + " bytes or more, which is too large"
                     + " to seal; make it smaller or split it");
         });

@@ -2,9 +2,9 @@ package dev.confab.cli.write;
 
 import dev.confab.cli.ExitCode;
 import dev.confab.cli.PastMoment;
-import dev.confab.cli.RefusedException;
+import dev.confab.cli.RawOption;
 import dev.confab.cli.Report;
-import dev.confab.cli.TextInput;
+import dev.confab.cli.WarningFilter;
 import dev.confab.cli.WindowsArguments;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
@@ -16,7 +16,6 @@ import dev.confab.internal.api.message.WriteMessages.ConditionBody;
 import dev.confab.internal.api.message.WriteMessages.TransactionBody;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.ValueSyntax;
-import dev.confab.model.Limit;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +34,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  confab put prod/acme/orders checkout.timeout 300ms --because OPS-77",
             "  confab put prod/acme/orders checkout.limit 0 --for 30m",
-            "  confab put prod/acme/orders banner --file banner.txt"
+            "  confab put prod/acme/orders banner --file banner.txt",
+            "  confab put prod/edge haproxy.cfg --file haproxy.cfg --raw"
         })
 public final class PutCommand extends NamespaceWriteCommand {
 
@@ -52,8 +52,12 @@ public final class PutCommand extends NamespaceWriteCommand {
     @Option(
             names = "--file",
             paramLabel = "FILE",
-            description = "Read the value from a UTF-8 file, - for standard input; a line break at its end is dropped.")
+            description =
+                    "Read the value from a UTF-8 file, - for standard input; only --raw keeps its last line break.")
     private @Nullable Path file;
+
+    @Mixin
+    private RawOption raw = new RawOption();
 
     @Option(names = "--for", paramLabel = "TIME", description = "Restore the previous value after that time: 30m, 8h.")
     private @Nullable Duration expiresAfter;
@@ -85,8 +89,10 @@ public final class PutCommand extends NamespaceWriteCommand {
         String typed = text(cluster);
         Map<String, String> values = Map.of(key, isEscaping ? ValueSyntax.escape(typed) : typed);
         SealedOption.warnOfSealedTexts(cluster, namespace, values);
-        String text = Objects.requireNonNull(
-                cluster.sealIfNeeded(namespace, values, false).checked(false).get(key));
+        WarningFilter filter = raw.filter(namespace, values);
+        String text = Objects.requireNonNull(cluster.sealIfNeeded(namespace, values, false, filter)
+                .checked(false)
+                .get(key));
         ApiRequest write = request("POST", "transactions")
                 .withBody(new TransactionBody(
                         version == null
@@ -99,12 +105,15 @@ public final class PutCommand extends NamespaceWriteCommand {
                                 .map(PastMoment::instant)
                                 .map(Instant::toString),
                         Optional.empty()));
-        return effectiveAt == null ? write(cluster, write) : schedule(cluster, write);
+        return effectiveAt == null
+                ? report(cluster, filter.apply(cluster.write(write, List.of(namespace))))
+                : schedule(cluster, write, filter);
     }
 
-    private Report schedule(ClusterClient cluster, ApiRequest write) {
+    private Report schedule(ClusterClient cluster, ApiRequest write, WarningFilter filter) {
         List<String> aborted = RolloutNotices.ofDryRun(cluster.dryRun(write)).abortedIds();
-        Report scheduled = cluster.write(write, List.of(namespace)).report();
+        Report scheduled =
+                filter.apply(cluster.write(write, List.of(namespace))).report();
         return aborted.isEmpty() || scheduled.exitCode() != ExitCode.DONE
                 ? scheduled
                 : scheduled.with(
@@ -119,7 +128,7 @@ public final class PutCommand extends NamespaceWriteCommand {
             return value;
         }
         if (value == null && file != null) {
-            return TextInput.value(file, program(), size -> requireSize(cluster, size));
+            return raw.read(file, cluster, key);
         }
         if (value == null && cluster.sealKey(namespace).isPresent()) {
             return program().console().askSecret(key);
@@ -131,14 +140,5 @@ public final class PutCommand extends NamespaceWriteCommand {
         }
         throw new IllegalArgumentException("a value must be given, or --file with the file that has it, not both;"
                 + " put -- before a value that looks like an option");
-    }
-
-    /** Each cluster has its own limits. */
-    private void requireSize(ClusterClient cluster, int size) {
-        long max = cluster.head().valueBytesMax();
-        if (size > max) {
-            throw new RefusedException(Limit.VALUE_BYTES + " allows at most " + max + ", and the value of " + key
-                    + " has " + size + " bytes or more; make it smaller or split it");
-        }
     }
 }
