@@ -102,6 +102,11 @@ public final class ConfabCommand {
         return isJson;
     }
 
+    /** Whether a person reads the output, and no script. */
+    public boolean isTextOnTerminal() {
+        return console.isTerminal() && !isJson;
+    }
+
     /** How long the user is ready to wait for the cluster. */
     public Duration timeout() {
         return connectionOptions.timeout();

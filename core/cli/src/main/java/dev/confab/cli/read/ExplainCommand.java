@@ -13,10 +13,12 @@ import dev.confab.internal.api.message.HistoryMessages.CommitPage;
 import dev.confab.internal.api.message.HistoryMessages.CommitView;
 import dev.confab.internal.api.message.ValueMessages.KeyOrigin;
 import dev.confab.internal.api.message.ValueMessages.LayerValue;
+import dev.confab.internal.api.message.ValueMessages.LayersView;
 import dev.confab.internal.api.message.ValueMessages.OriginsView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,20 +51,37 @@ public final class ExplainCommand extends ClusterCommand {
 
     @Override
     protected Report run(ClusterClient cluster) {
-        ApiRequest request = ApiRequest.inNamespace("GET", "origins", namespace);
-        for (String layer : leftOut) {
-            request = request.withText("without", layer);
-        }
-        OriginsView origins = cluster.send(request, OriginsView.class);
-        Report report = key == null ? all(origins) : one(cluster, origins, key);
+        OriginsView origins = cluster.send(request("origins"), OriginsView.class);
+        Report report = key == null ? all(cluster, origins) : one(cluster, origins, key);
         return report.with("", Json.object("namespace", namespace, "layers", origins.layers()))
                 .with(RolloutNotices.of(cluster, origins.layers()));
     }
 
-    private Report all(OriginsView origins) {
+    private ApiRequest request(String operation) {
+        ApiRequest request = ApiRequest.inNamespace("GET", operation, namespace);
+        for (String layer : leftOut) {
+            request = request.withText("without", layer);
+        }
+        return request;
+    }
+
+    /** Origins are sorted, so the order takes a second read. A key that was removed between the two comes last. */
+    private Map<String, KeyOrigin> inApplicationOrder(ClusterClient cluster, Map<String, KeyOrigin> keys) {
+        Map<String, KeyOrigin> ordered = new LinkedHashMap<>();
+        for (String name :
+                cluster.send(request("layers"), LayersView.class).values().keySet()) {
+            ordered.computeIfAbsent(name, keys::get);
+        }
+        ordered.putAll(keys);
+        return ordered;
+    }
+
+    private Report all(ClusterClient cluster, OriginsView origins) {
         Table table = new Table("KEY", "VALUE", "FROM", "OVERRIDES");
         List<Map<String, Object>> values = new ArrayList<>();
-        origins.keys().forEach((name, origin) -> {
+        Map<String, KeyOrigin> keys =
+                program().isTextOnTerminal() ? inApplicationOrder(cluster, origins.keys()) : origins.keys();
+        keys.forEach((name, origin) -> {
             if (origin.from().isPresent() && origin.usedSpelling().isEmpty()) {
                 Map<Boolean, List<LayerValue>> byUse =
                         origin.layers().stream().collect(Collectors.partitioningBy(held -> origin.uses(held)));

@@ -6,6 +6,7 @@ import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.cli.Secrets;
 import dev.confab.cli.Table;
+import dev.confab.cli.TerminalText;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
@@ -18,16 +19,21 @@ import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.ShellLine;
 import dev.confab.sealing.PublicSealKey;
 import dev.confab.sealing.SealKey;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
         description = "Prints a value. Without KEY, lists the keys; without NAMESPACE, the namespaces.",
-        footer = "  confab get prod/acme/orders checkout.timeout")
+        footer = {
+            "  confab get prod/acme/orders checkout.timeout",
+            "  confab get prod/edge haproxy.cfg --raw > haproxy.cfg"
+        })
 public final class GetCommand extends ClusterCommand {
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "NAMESPACE", description = "Such as prod/acme/orders.")
@@ -35,6 +41,16 @@ public final class GetCommand extends ClusterCommand {
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "KEY", description = "Such as checkout.timeout.")
     private @Nullable String key;
+
+    @Option(names = "--raw", description = "Add no line break to the value, so that a file or pipe gets it exactly.")
+    private boolean isRaw;
+
+    @Override
+    protected void prepare() {
+        if (isRaw && key == null) {
+            throw new IllegalArgumentException("--raw prints one value; give NAMESPACE and KEY, or leave it out");
+        }
+    }
 
     @Override
     protected Report run(ClusterClient cluster) {
@@ -73,7 +89,8 @@ public final class GetCommand extends ClusterCommand {
 
     private Report keys(ClusterClient cluster, String name) {
         Table table = new Table("KEY", "VALUE");
-        Map<String, String> values = cluster.values(name);
+        Map<String, String> values =
+                program().isTextOnTerminal() ? new LinkedHashMap<>(cluster.valuesInOrder(name)) : cluster.values(name);
         Secrets secrets = Secrets.of(cluster.sealKey(name).isPresent());
         values.forEach((key, stored) -> table.row(
                 key,
@@ -101,8 +118,8 @@ public final class GetCommand extends ClusterCommand {
         Map<String, Object> json = Json.copyOf(new KeyView(name, key, value, found.version(), found.revision(), false));
         Optional<String> keyId = found.sealed() ? PublicSealKey.idOf(value) : Optional.empty();
         if (keyId.isEmpty()) {
-
-            return Report.done(value + "\n", json);
+            String text = program().isTextOnTerminal() ? TerminalText.escape(value) : value;
+            return Report.done(isRaw ? text : text + "\n", json);
         }
         json.remove("value"); // a script must find nothing that it could take for the value
         json.putAll(Json.object("sealed", true, "keyId", keyId));
