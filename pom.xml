@@ -48,6 +48,7 @@
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <guava.version>33.8.0-jre</guava.version>
     <jackson.version>3.2.4</jackson.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <json-schema.version>1.9.1</json-schema.version>
     <jspecify.version>1.0.1</jspecify.version>
     <kryo4.version>4.0.3</kryo4.version>
@@ -214,6 +215,11 @@
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-generator-annprocess</artifactId>
         <version>${jmh.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.java-diff-utils</groupId>
+        <artifactId>java-diff-utils</artifactId>
+        <version>${java-diff-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -9,6 +9,7 @@ import dev.confab.internal.json.Json;
 import dev.confab.internal.json.Members;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +25,7 @@ public final class Diff {
 
     /** In the style of a unified diff, secrets hidden; empty if nothing differs. */
     public static String text(Collection<DifferenceView> differences) {
-        return Escapes.lines(
-                differences.stream().filter(diff -> !diff.isEmpty()).flatMap(Diff::lines));
+        return differences.stream().map(Diff::ofNamespace).collect(Collectors.joining());
     }
 
     /** An object for each key that differs, secrets hidden. */
@@ -64,6 +64,31 @@ public final class Diff {
 
     public static Stream<String> sentences(List<KeyMove> moves, List<ExpiryChange> expiries) {
         return Stream.concat(moves.stream(), expiries.stream()).map(Object::toString);
+    }
+
+    /** Texts of several lines come last, each with a title, so that no other key looks like one of their lines. */
+    private static String ofNamespace(DifferenceView diff) {
+        List<ChangeView> others = new ArrayList<>();
+        StringBuilder texts = new StringBuilder();
+        for (ChangeView change : diff.changes()) {
+            if (TextChange.isShownByLine(change, Secrets.of(diff.sealed()))) {
+                texts.append(ofText(diff, change));
+            } else {
+                others.add(change);
+            }
+        }
+        DifferenceView rest = diff.with(diff.from(), diff.to(), others);
+        return (rest.isEmpty() ? "" : Escapes.lines(lines(rest))) + texts;
+    }
+
+    private static String ofText(DifferenceView diff, ChangeView change) {
+        TextChange text = TextChange.of(change);
+        String title = Escapes.lines(Stream.of(
+                "--- " + diff.from() + " " + change.key() + (change.before().isEmpty() ? " (absent)" : ""),
+                "+++ " + diff.to() + " " + change.key() + (change.after().isEmpty() ? " (removed)" : "")));
+        return Stream.concat(text.hunks().stream(), text.note().map(note -> "~" + note).stream())
+                .map(line -> line + "\n")
+                .collect(Collectors.joining("", title, ""));
     }
 
     private static Stream<String> lines(DifferenceView diff) {

@@ -3,7 +3,9 @@ package dev.confab.cli;
 import dev.confab.internal.text.Escapes;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Rows of texts in columns, as a terminal shows them. Not thread-safe. */
 public final class Table {
@@ -12,6 +14,7 @@ public final class Table {
     static final int CELL_MAX = 100;
 
     private final List<List<String>> rows = new ArrayList<>();
+    private final Map<Integer, List<String>> linesByRow = new HashMap<>();
     private final int[] widths;
 
     public Table(String... titles) {
@@ -20,9 +23,7 @@ public final class Table {
     }
 
     public Table row(Object... cells) {
-        List<String> row = Arrays.stream(cells)
-                .map(cell -> shorten(Escapes.cell(String.valueOf(cell))))
-                .toList();
+        List<String> row = Arrays.stream(cells).map(Table::cell).toList();
         for (int i = 0; i < widths.length; i++) {
             widths[i] = Math.max(widths[i], width(row.get(i)));
         }
@@ -30,16 +31,28 @@ public final class Table {
         return this;
     }
 
+    /** Returns the content on one line, escaped, and cut off if it is long. */
+    public static String cell(Object content) {
+        return shorten(Escapes.cell(String.valueOf(content)));
+    }
+
+    /** Puts lines below the last row, indented and outside the columns. The caller has escaped them. */
+    public void below(List<String> lines) {
+        linesByRow.put(rows.size() - 1, lines);
+    }
+
     /** The rows, each with a line break. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();
-        for (List<String> row : rows) {
+        for (int at = 0; at < rows.size(); at++) {
+            List<String> row = rows.get(at);
             StringBuilder line = new StringBuilder();
             for (int i = 0; i < widths.length; i++) {
                 line.append(row.get(i)).append(" ".repeat(widths[i] - width(row.get(i)) + 2));
             }
             text.append(line.toString().stripTrailing()).append('\n');
+            linesByRow.getOrDefault(at, List.of()).forEach(below -> text.append("    " + below + "\n"));
         }
         return text.toString();
     }

@@ -105,8 +105,9 @@ public final class HistoryCommand extends ClusterCommand {
         rows(
                 List.of(commit.revision(), inSeconds(commit.time()), commit.author(), commit.reason() + note),
                 Stream.concat(
-                                steps.stream().map(step -> secrets.sentence(step.key(), step.before(), step.after())),
-                                Diff.sentences(commit.moves(), commit.expiries()))
+                                steps.stream().map(step -> HistoryRow.ofValue(name, commit.revision(), step, secrets)),
+                                Diff.sentences(commit.moves(), commit.expiries())
+                                        .map(HistoryRow::of))
                         .toList());
         return Json.copyOf(commit)
                 .with(
@@ -122,10 +123,10 @@ public final class HistoryCommand extends ClusterCommand {
                 Stream.concat(
                                 entry.changes().stream()
                                         .filter(change -> !change.what().equals("order"))
-                                        .map(HistoryCommand::sentence),
+                                        .map(change -> row(entry.revision(), change)),
                                 entry.movesByNamespace().entrySet().stream()
                                         .flatMap(moves -> Diff.sentences(moves.getValue(), List.of())
-                                                .map(line -> moves.getKey() + " " + line)))
+                                                .map(line -> HistoryRow.of(moves.getKey() + " " + line))))
                         .toList());
         return Json.copyOf(entry)
                 .with(
@@ -137,6 +138,15 @@ public final class HistoryCommand extends ClusterCommand {
         return change.what().equals(GRANT) || hasOnlyPlaceholders(change)
                 ? Json.copyOf(change)
                 : Json.copyOf(change).withAll(Secrets.GUESSED.change(change.key(), change.before(), change.after()));
+    }
+
+    private static HistoryRow row(long revision, AuditChange change) {
+        if (!change.what().equals("value") || hasOnlyPlaceholders(change)) {
+            return HistoryRow.of(sentence(change));
+        }
+        ChangeView values = new ChangeView(change.key(), change.before(), change.after());
+        return HistoryRow.ofValue(change.namespace(), revision, values, Secrets.GUESSED)
+                .withNamespace(change.namespace());
     }
 
     /** The key of a grant is a principal, so its name says nothing about secrets. */
@@ -166,15 +176,19 @@ public final class HistoryCommand extends ClusterCommand {
     }
 
     /** A row for each key; the first one also says who, when and why. */
-    private void rows(List<Object> cause, List<String> sentences) {
-        int shown = Math.min(sentences.size(), KEYS_SHOWN);
-        table.row(Stream.concat(cause.stream(), Stream.of(shown == 0 ? "(no key changed or moved)" : sentences.get(0)))
-                .toArray());
-        for (int i = 1; i < shown; i++) {
-            table.row("", "", "", "", sentences.get(i));
+    private void rows(List<Object> cause, List<HistoryRow> changes) {
+        if (program().isJson()) {
+            return; // saves comparing the texts
         }
-        if (sentences.size() > shown) {
-            table.row("", "", "", "", "and " + (sentences.size() - shown) + " more");
+        List<HistoryRow> rows = changes.isEmpty() ? List.of(HistoryRow.of("(no key changed or moved)")) : changes;
+        List<Object> first = cause;
+        for (HistoryRow row : rows.subList(0, Math.min(rows.size(), KEYS_SHOWN))) {
+            table.row(Stream.concat(first.stream(), Stream.of(row.sentence())).toArray());
+            table.below(row.details().get());
+            first = List.of("", "", "", "");
+        }
+        if (rows.size() > KEYS_SHOWN) {
+            table.row("", "", "", "", "and " + (rows.size() - KEYS_SHOWN) + " more");
         }
     }
 }
