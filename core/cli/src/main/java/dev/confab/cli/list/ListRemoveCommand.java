@@ -6,6 +6,10 @@ import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.write.Approval;
 import dev.confab.cli.write.NamespaceWriteCommand;
+import dev.confab.cli.write.Written;
+import dev.confab.internal.api.message.ValueMessages.ListView;
+import java.util.List;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,17 +44,27 @@ final class ListRemoveCommand extends NamespaceWriteCommand {
 
     @Override
     protected Report run(ClusterClient cluster) {
-        cluster.requireList(namespace, name);
+        ListView list = cluster.requireList(namespace, name);
         if (item != null) {
             ApiRequest write =
                     inNamespace("POST", "renumberings").withText("name", name).with("without", item);
-            return write(cluster, write);
+            int index = item;
+            return writeAndName(cluster, write, revision -> RemovedItems.item(cluster, list, index, revision));
         }
         ApiRequest write = inNamespace("DELETE", "lists").withText("name", name);
         if (effectiveAt == null) {
             return report(cluster, approval.write(cluster, namespace, write));
         }
         String time = PastMoment.instant(effectiveAt).toString();
-        return write(cluster, write.withText("effectiveAt", time));
+        return writeAndName(cluster, write.withText("effectiveAt", time), revision -> RemovedItems.scheduled(list));
+    }
+
+    /** The names go to standard error, since scripts read the outcome from standard output. */
+    private Report writeAndName(ClusterClient cluster, ApiRequest write, LongFunction<String> namesByRevision) {
+        Written written = cluster.write(write, List.of(namespace));
+        if (!written.isConflict() && !program().isJson()) {
+            namesByRevision.apply(written.answer().revision()).lines().forEach(program()::complain);
+        }
+        return report(cluster, written);
     }
 }
