@@ -1,0 +1,154 @@
+package dev.confab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.testing.TestSealKey;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.ClassTemplate;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whole files as values, and what people see of them. */
+@Tag("slow")
+@ClassTemplate
+final class TextCommandsTest {
+
+    @RegisterExtension
+    static final ShopCluster shop = ShopCluster.ofThreeOrOneBehindUrl();
+
+    private static final String FILE = "\uFEFFfirst ${\r\n\tsecond\u001b\n";
+    private static final String STEPS = " --steps 10% --requests --paused";
+
+    @Test
+    void shouldKeepEveryCharacterAndEscapeOnlyOnATerminal() {
+        assertThat(pipe(FILE, "put raw k --file -").err()).contains("last line break", "add --raw", "${");
+        assertThat(pipe("one line\n", "put raw k --file -").err()).isEmpty();
+        assertThat(pipe("spare\nbreak\n\n", "put raw k --file -").err()).isEmpty();
+        assertThat(pipe(FILE, "put raw k --file - --raw --for 1h").err()).isEmpty();
+        assertThat(pipe(FILE, "put raw later --file - --raw --json --at " + inAnHour())
+                        .out())
+                .doesNotContain("${");
+
+        assertThat(run("get raw k --raw").out()).isEqualTo(FILE);
+        assertThat(run("get raw k").out()).isEqualTo(FILE + "\n");
+        assertThat(onTerminal("get raw k --raw")).isEqualTo("\\ufefffirst ${\\r\n\tsecond\\u001b\n");
+    }
+
+    @Test
+    void shouldKeepOtherWarnings() {
+        run("list put gap hosts a");
+
+        assertThat(pipe(FILE, "put gap hosts[2] --file - --raw").err())
+                .contains("has a gap")
+                .doesNotContain("${");
+    }
+
+    @Test
+    void shouldRollOutAFile() {
+        String start = "rollout start roll other=1 --file k=- --raw" + STEPS;
+
+        Ended preview = pipe(FILE, start + " --preview");
+        Ended started = pipe(FILE, start);
+        run("rollout promote " + started.out().strip());
+
+        assertThat(preview.out()).contains("+other=1\n", "\n+\tsecond");
+        assertThat(preview.out() + preview.err() + started.err()).doesNotContain("has a ${");
+        assertThat(run("get roll k --raw").out()).isEqualTo(FILE);
+    }
+
+    @Test
+    void shouldRefuseWrongArguments() {
+        assertWrong("get wrong --raw", "give NAMESPACE and KEY");
+        assertWrong("seal wrong --values a.yml --raw", "one KEY");
+        assertWrong("rollout start wrong k --file a.conf" + STEPS, "KEY=FILE");
+        assertWrong("rollout start wrong k=1 --file k=-" + STEPS, "given twice");
+        assertWrong("rollout start wrong --file a=- --file b=-" + STEPS, "only one key");
+    }
+
+    @Test
+    void shouldSealAFileAndShowNoneOfItsLines(@TempDir Path home) {
+        TestSealKey key = TestSealKey.generate();
+        String withKey = " --key-file " + key.writePrivate(home.resolve("key"));
+        run("sealing set vault " + key.writePublic(home.resolve("pub")) + " --yes");
+
+        Ended put = pipe(FILE, "put vault k[0] --file - --raw");
+        Ended sealed = pipe(FILE, "seal vault copy --file - --raw");
+        pipe(sealed.out(), "put vault copy --file - --raw");
+
+        assertThat(put.err() + sealed.err()).doesNotContain("${");
+        assertThat(run("get vault k[0] --raw" + withKey).out()).isEqualTo(FILE);
+        assertThat(run("get vault copy --raw" + withKey).out()).isEqualTo(FILE);
+        assertThat(run("history vault" + withKey).out()).doesNotContain("second");
+        assertThat(run("list remove vault k --item 0").err()).contains("removed k[0]=<sealed>\n");
+    }
+
+    @Test
+    void shouldShowChangedLinesInTheHistoryAndNameTheCommandForTheRest() {
+        pipe("line\n".repeat(50), "put past k --file - --raw");
+        pipe("line\n".repeat(50) + "last\n", "put past k --file - --raw");
+
+        for (String command : List.of("history past", "history -n 2")) {
+            String history = run(command).out();
+            assertThat(history).contains("k: (changed)\n    @@ -48,3 +48,4 @@\n", "    +last\n", "and 11 more");
+            assertThat(run(history.substring(history.indexOf("diff past")).strip())
+                            .out())
+                    .endsWith("+line\n".repeat(50));
+        }
+        pipe("x".repeat(8_000) + "\n", "put past wide --file - --raw");
+        assertThat(run("history past wide").out()).contains("and 1 more").doesNotContain("xxx");
+    }
+
+    @Test
+    void shouldListKeysInTheApplicationsOrderOnlyOnATerminal() {
+        pipe("zebra: 1\nant: 2\n", "import ordered/app - --format yaml --yes");
+
+        for (String command : List.of("get ordered/app", "explain ordered/app --without global")) {
+            assertThat(onTerminal(command)).containsSubsequence("zebra", "ant");
+            assertThat(onTerminal(command + " --json")).containsSubsequence("ant", "zebra");
+            assertThat(run(command).out()).containsSubsequence("ant", "zebra");
+        }
+    }
+
+    @Test
+    void shouldNameWhatIsRemovedFromAList() {
+        pipe("my-db: [{tags: [a, b]}, {port: 1, password: x}, {port: 1}]", "import items - --format yaml --yes");
+        run("list put items many" + " x".repeat(21));
+
+        Ended removed = run("list remove items myDb --item 1");
+
+        assertThat(removed.out()).matches("committed as revision \\d+\n");
+        assertThat(removed.err().lines().filter(line -> line.startsWith("removed ")))
+                .containsExactlyInAnyOrder("removed my-db[1].port=1", "removed my-db[1].password=<hidden>");
+        assertThat(run("list remove items many --at " + inAnHour()).err())
+                .contains("will remove many[19]=x\nand 1 more\n");
+    }
+
+    private static Instant inAnHour() {
+        return Instant.now().plusSeconds(3_600);
+    }
+
+    private static void assertWrong(String line, String message) {
+        Ended ended = shop.run(line.split(" ", -1));
+        assertThat(ended.err()).contains(message);
+        assertThat(ended.exitCode()).isEqualTo(ExitCode.WRONG_CALL);
+    }
+
+    private static String onTerminal(String line) {
+        return shop.type("", line.split(" ", -1)).out();
+    }
+
+    private static Ended run(String line) {
+        return pipe("", line);
+    }
+
+    private static Ended pipe(String input, String line) {
+        Ended ended = shop.pipe(input, line.split(" ", -1));
+        assertThat(ended.exitCode()).as("%s: %s", line, ended.err()).isZero();
+        return ended;
+    }
+}
