@@ -44,7 +44,15 @@ final class LineDiff {
 
     /** Each line keeps its line break, so that a change of that alone is a difference. */
     private static List<String> lines(String text) {
-        return text.isEmpty() ? List.of() : List.of(text.split("(?<=\n)", 0));
+        List<String> lines = new ArrayList<>();
+        int start = 0;
+        while (start < text.length()) {
+            int feed = text.indexOf('\n', start);
+            int end = feed < 0 ? text.length() : feed + 1;
+            lines.add(text.substring(start, end));
+            start = end;
+        }
+        return lines;
     }
 
     private static Patch<String> patch(List<String> source, List<String> target) {

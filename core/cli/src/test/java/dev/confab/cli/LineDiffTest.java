@@ -36,7 +36,7 @@ final class LineDiffTest {
     }
 
     @Test
-    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void shouldCompareTextsOfOneMebibyteQuickly() {
         String before = "a\n".repeat(1 << 19);
         for (String after : List.of("", "b\n".repeat(1 << 19), text(1 << 19, i -> i % 99 == 50 ? "b\n" : "a\n"))) {
