@@ -40,7 +40,7 @@ final class Flattener {
     private void addMapping(String path, Mapping mapping) {
         budget.enter(mapping.at());
         if (mapping.entries().isEmpty()) {
-            put(path, new Scalar("", mapping.at()));
+            put(path, new Scalar("", mapping.at()).withType(ScalarType.EMPTY_MAP));
         }
         mapping.entries().forEach((name, tree) -> add(join(path, name), tree));
         budget.leave();
@@ -49,7 +49,7 @@ final class Flattener {
     private void addSequence(String path, Sequence sequence) {
         budget.enter(sequence.at());
         if (sequence.elements().isEmpty()) {
-            put(path, new Scalar("", sequence.at()));
+            put(path, new Scalar("", sequence.at()).withType(ScalarType.EMPTY_LIST));
         }
         int index = 0;
         for (Tree element : sequence.elements()) {

@@ -98,7 +98,18 @@ public final class JsonReader {
         int end = token == JsonToken.VALUE_STRING
                 ? (int) parser.currentLocation().getCharOffset()
                 : start + text.length();
-        return source.scalar(token == JsonToken.VALUE_NULL ? "" : text, at, new Span(start, end));
+        return source.scalar(token == JsonToken.VALUE_NULL ? "" : text, at, new Span(start, end))
+                .withType(type(token));
+    }
+
+    private static ScalarType type(JsonToken token) {
+        return switch (token) {
+            case VALUE_TRUE, VALUE_FALSE -> ScalarType.BOOLEAN;
+            case VALUE_NUMBER_INT -> ScalarType.INTEGER;
+            case VALUE_NUMBER_FLOAT -> ScalarType.DECIMAL;
+            case VALUE_NULL -> ScalarType.NULL;
+            default -> ScalarType.TEXT;
+        };
     }
 
     private Mapping mapping(Position at) {

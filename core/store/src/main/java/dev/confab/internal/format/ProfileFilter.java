@@ -22,6 +22,15 @@ public final class ProfileFilter {
     }
 
     public static Map<String, String> apply(SourceText source, List<Document> documents, Set<String> profiles) {
+        Map<String, String> result = new LinkedHashMap<>();
+        scalars(source, documents, profiles).forEach((key, value) -> {
+            result.put(key, value.text());
+            source.check("keysMax", source.limits().keysMax(), result.size(), value.at());
+        });
+        return result;
+    }
+
+    static Map<String, Scalar> scalars(SourceText source, List<Document> documents, Set<String> profiles) {
         return new ProfileFilter(source)
                 .result(documents.stream().map(Document::values).toList(), profiles);
     }
@@ -39,7 +48,7 @@ public final class ProfileFilter {
         return names;
     }
 
-    private Map<String, String> result(List<Map<String, Scalar>> documents, Set<String> profiles) {
+    private Map<String, Scalar> result(List<Map<String, Scalar>> documents, Set<String> profiles) {
         List<Map<String, Scalar>> plain = new ArrayList<>();
         for (Map<String, Scalar> document : documents) {
             if (conditions(document).isEmpty()) {
@@ -55,12 +64,7 @@ public final class ProfileFilter {
                 applied.add(configuration(document));
             }
         }
-        Map<String, String> result = new LinkedHashMap<>();
-        Overlay.of(source, applied).forEach((key, value) -> {
-            result.put(key, value.text());
-            source.check("keysMax", source.limits().keysMax(), result.size(), value.at());
-        });
-        return result;
+        return Overlay.of(source, applied);
     }
 
     private List<Scalar> conditions(Map<String, Scalar> document) {

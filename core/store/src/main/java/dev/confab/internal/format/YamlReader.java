@@ -95,7 +95,8 @@ public final class YamlReader {
         Tree tree;
         if (event instanceof ScalarEvent scalar) {
             budget.key(at);
-            tree = source.scalar(YamlTags.text(source, scalar), at, events.span(scalar));
+            tree = source.scalar(YamlTags.text(source, scalar), at, events.span(scalar))
+                    .withType(YamlTags.type(scalar));
         } else {
             tree = collection((CollectionStartEvent) event, at);
         }
@@ -160,7 +161,9 @@ public final class YamlReader {
         Position at = YamlEvents.at(key);
         if (key instanceof ScalarEvent scalar) {
             String name = source.wellFormed(YamlTags.name(source, scalar), at);
-            scalar.getAnchor().ifPresent(anchor -> anchors.put(anchor.getValue(), new Scalar(scalar.getValue(), at)));
+            scalar.getAnchor()
+                    .ifPresent(anchor -> anchors.put(
+                            anchor.getValue(), new Scalar(scalar.getValue(), at).withType(YamlTags.type(scalar))));
             return name;
         }
         if (key instanceof AliasEvent alias && target(alias, at) instanceof Scalar scalar) {

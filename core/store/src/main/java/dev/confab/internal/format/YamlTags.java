@@ -45,6 +45,16 @@ final class YamlTags {
         return scalar.getValue();
     }
 
+    static ScalarType type(ScalarEvent scalar) {
+        if (isNull(scalar)) {
+            return ScalarType.NULL;
+        } else if (scalar.getTag().map(TEXT_TAGS::contains).orElse(!scalar.isPlain())) {
+            return ScalarType.TEXT;
+        }
+        ScalarType type = ScalarType.ofPlainYaml(scalar.getValue());
+        return type == ScalarType.TEXT && scalar.getTag().isPresent() ? ScalarType.YAML_NOTATION : type;
+    }
+
     static boolean isMerge(Event key) {
         return key instanceof ScalarEvent scalar
                 && scalar.getValue().equals("<<")
