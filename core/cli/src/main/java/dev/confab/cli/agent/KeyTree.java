@@ -16,7 +16,9 @@ final class KeyTree {
     /** Deeper keys stay flat, since readers bound the nesting. */
     private static final int DEPTH_MAX = 30;
 
-    private static final Pattern STEP = Pattern.compile("\\G(?:(?:^|(?!^)\\.)([^.\\[\\]]+)|\\.?\\[([^\\]]+)])");
+    /** Empty brackets are part of a name, as in the {@code match[]} of Prometheus. */
+    private static final Pattern STEP =
+            Pattern.compile("\\G(?:(?:^|(?!^)\\.)([^.\\[\\]]+(?:\\[])?)|\\.?\\[([^\\]]+)])");
 
     private final Map<String, KeyTree> children = new LinkedHashMap<>();
     private String key = ""; // of the value, or of the first one below
