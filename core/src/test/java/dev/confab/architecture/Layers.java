@@ -65,6 +65,8 @@ public final class Layers {
     private static final Map<String, Set<String>> PROGRAMS = Map.of(
             "dev.confab.cli",
             Set.of("api", "backup", "directory", "http", "json", "options", "text", "write"),
+            "dev.confab.cli.types",
+            Set.of("api", "format", "schema", "state", "write"),
             "dev.confab.cli.agent",
             Set.of(
                     "disk",

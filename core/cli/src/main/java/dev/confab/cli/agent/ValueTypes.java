@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Gives stored texts the types that they have in JSON and YAML, by the schemas of all layers. Immutable. */
-final class ValueTypes {
+public final class ValueTypes {
     /** Numbers that survive a round trip through a double, and print without an exponent. */
     private static final Pattern CANONICAL_NUMBER =
             Pattern.compile("(?=.{1,15}$)(?!-0$|-?0\\.0{6})-?(0|[1-9][0-9]*)(\\.[0-9]*[1-9])?");
@@ -20,8 +20,17 @@ final class ValueTypes {
     private final List<Schema> schemas;
 
     ValueTypes(LayeredValues values) {
-        this.schemas =
-                values.namespaces().stream().map(values.state()::schemaOf).toList();
+        this(values.namespaces().stream().map(values.state()::schemaOf).toList());
+    }
+
+    /** Takes the schema of the highest layer first. */
+    public ValueTypes(List<Schema> schemas) {
+        this.schemas = schemas;
+    }
+
+    /** Whether the text fits the type of its rule, if it has one. */
+    public boolean accepts(String key, String text) {
+        return ruleOf(key).map(kind -> kind.accepts(text)).orElse(true);
     }
 
     /**
@@ -29,7 +38,7 @@ final class ValueTypes {
      *
      * @throws RejectedException if it does not fit its rule
      */
-    Object of(String key, String text) {
+    public Object of(String key, String text) {
         if (isEmptyList(key, text)) {
             return List.of();
         }
@@ -41,7 +50,7 @@ final class ValueTypes {
     }
 
     /** Returns the text unless it fits a rule. Nothing is guessed, since a password of digits is no number. */
-    Object byRuleOnly(String key, String text) {
+    public Object byRuleOnly(String key, String text) {
         return isEmptyList(key, text)
                 ? List.of()
                 : convert(ruleOf(key).filter(kind -> kind.accepts(text)).orElse(ValueKind.STRING), text);

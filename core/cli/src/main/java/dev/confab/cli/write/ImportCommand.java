@@ -1,15 +1,22 @@
 package dev.confab.cli.write;
 
+import dev.confab.cli.Diff;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.cli.TextInput;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.sealing.SealedOption;
+import dev.confab.cli.types.ImportedFile;
+import dev.confab.cli.types.TypedImport;
 import dev.confab.format.ConfigFile;
 import dev.confab.format.ConfigFormat;
 import dev.confab.format.FormatLimits;
+import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
+import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.ImportBody;
+import dev.confab.internal.json.Json;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +51,9 @@ public final class ImportCommand extends NamespaceWriteCommand {
     @Option(names = "--replace", description = "Remove the keys that the file does not name.")
     private boolean isReplacing;
 
+    @Option(names = "--keep-types", description = "Store schema rules, so that an agent writes the file's types.")
+    private boolean isKeepingTypes;
+
     @Option(names = "--dry-run", description = "Show what would change, and why it would be refused; write nothing.")
     private boolean isDryRun;
 
@@ -56,9 +66,18 @@ public final class ImportCommand extends NamespaceWriteCommand {
     @Override
     protected Report run(ClusterClient cluster) {
         sealed.check(cluster, namespace);
-        Map<String, String> values = read();
+        ImportedFile imported = read();
+        Map<String, String> values = imported.values();
         SealedOption.warnOfSealedTexts(cluster, namespace, values);
         warnOfTemporaryValues(cluster, values);
+        if (isKeepingTypes) {
+            return importWithRules(cluster, imported);
+        }
+        imported.warnOfLostTypes(cluster, namespace);
+        return importValues(cluster, values);
+    }
+
+    private Report importValues(ClusterClient cluster, Map<String, String> values) {
         ClusterClient.Outgoing outgoing = cluster.sealIfNeeded(namespace, values, isReplacing);
         ApiRequest write = inNamespace(isReplacing ? "PUT" : "PATCH", "namespaces")
                 .withBody(new ImportBody(outgoing.checked(isDryRun)));
@@ -71,12 +90,48 @@ public final class ImportCommand extends NamespaceWriteCommand {
         return report(cluster, approval.write(cluster, namespace, write));
     }
 
+    private Report importWithRules(ClusterClient cluster, ImportedFile imported) {
+        if (!isDryRun) {
+            cluster.sync(); // what a lagging node has would end in a conflict
+        }
+        TypedImport typed = new TypedImport(cluster, namespace, imported, isReplacing);
+        typed.warning().ifPresent(program()::warn);
+        ClusterClient.Outgoing outgoing = typed.outgoing();
+        ApiRequest write = writeOptions.addTo(typed.request(outgoing.checked(isDryRun)));
+        try {
+            if (isDryRun) {
+                DryRunView dryRun = cluster.dryRun(write);
+                return DryRunReport.of(dryRun, outgoing.refusal()).with("", changesAndRules(dryRun.differences()));
+            }
+            return report(cluster, approval.write(cluster, namespace, write));
+        } catch (Problem e) {
+            if (!Written.isConflict(e)) {
+                throw e;
+            }
+            return Written.conflict(
+                            cluster,
+                            List.of(namespace),
+                            e.details(Problem.Conflict.class).revision())
+                    .report();
+        }
+    }
+
+    /** A rule has the name of its key, so a script could not tell them apart in one list. */
+    private Map<String, ?> changesAndRules(List<DifferenceView> differences) {
+        var values = differences.stream().filter(diff -> diff.namespace().equals(namespace));
+        var rules = differences.stream().filter(diff -> !diff.namespace().equals(namespace));
+        return Json.object("changes", Diff.json(values.toList()), "rules", Diff.json(rules.toList()));
+    }
+
     /** What takes the place of all must not be empty: the file may have been cut off. */
-    private Map<String, String> read() {
+    private ImportedFile read() {
         byte[] bytes = TextInput.bytes(file, program().console().in());
         ConfigFormat its = TextInput.format(file, format);
-        Map<String, String> values =
-                ConfigFile.parse(file.toString(), bytes, its, FormatLimits.DEFAULTS, profiles.toArray(String[]::new));
+        if (isKeepingTypes && its == ConfigFormat.PROPERTIES) {
+            throw new RefusedException("a properties file has no types; nothing was written. Leave out --keep-types");
+        }
+        ImportedFile imported = ImportedFile.parse(file.toString(), bytes, its, profiles);
+        Map<String, String> values = imported.values();
         if (!profiles.isEmpty()) {
             warnOfUnknownProfiles(ConfigFile.profiles(file.toString(), bytes, its, FormatLimits.DEFAULTS));
             ProfileOrder.warning(ConfigFile.parse(file.toString(), bytes, its, FormatLimits.DEFAULTS), values)
@@ -86,7 +141,7 @@ public final class ImportCommand extends NamespaceWriteCommand {
             throw new RefusedException(
                     file + " has no key" + (profiles.isEmpty() ? "" : " for " + profiles) + "; nothing was written");
         }
-        return values;
+        return imported;
     }
 
     /** No difference shows it if the file has the temporary value itself, as an export does. */

@@ -1,0 +1,46 @@
+package dev.confab.cli.types;
+
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.format.ConfigFile;
+import dev.confab.format.ConfigFormat;
+import dev.confab.format.FormatLimits;
+import dev.confab.internal.format.FileText;
+import dev.confab.internal.format.SourceText;
+import dev.confab.internal.format.TypedValue;
+import dev.confab.sealing.PublicSealKey;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The values of a file for the active profiles, and their types. Immutable.
+ *
+ * @param types without those of sealed texts, which are unknown
+ */
+public record ImportedFile(Map<String, String> values, List<TypedValue> types) {
+
+    public static ImportedFile parse(String name, byte[] bytes, ConfigFormat format, List<String> profiles) {
+        Map<String, String> values =
+                ConfigFile.parse(name, bytes, format, FormatLimits.DEFAULTS, profiles.toArray(String[]::new));
+        SourceText source = SourceText.of(name, FileText.decode(name, bytes), FormatLimits.DEFAULTS);
+        List<TypedValue> types = TypedValue.read(source, format, new LinkedHashSet<>(profiles)).stream()
+                .filter(value -> PublicSealKey.idOf(value.text()).isEmpty())
+                .toList();
+        return new ImportedFile(values, types);
+    }
+
+    /** Names the keys that lose their types in an import without rules; {@link TypedImport} is the one with rules. */
+    public void warnOfLostTypes(ClusterClient cluster, String namespace) {
+        if (!types.isEmpty()) {
+            LayerSchemas stored = LayerSchemas.read(cluster, namespace);
+            TypeWarning.of(types, stored, TypeRules.choose(stored, types, values.keySet()))
+                    .ifPresent(cluster.program()::warn);
+        }
+    }
+
+    /** Without the texts, which may be secrets. */
+    @Override
+    public String toString() {
+        return values.keySet().toString();
+    }
+}

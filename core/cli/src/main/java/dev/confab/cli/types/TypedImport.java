@@ -1,0 +1,99 @@
+package dev.confab.cli.types;
+
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.client.ClusterClient.Outgoing;
+import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.NodeMessages.HeadView;
+import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
+import dev.confab.internal.api.message.WriteMessages.PatchBody;
+import dev.confab.internal.format.TypedValue;
+import dev.confab.internal.state.KeyGroups;
+import dev.confab.internal.write.ClientSealing;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The write of {@code import --keep-types}: values and rules as one commit. The API's import takes no rules, so this is a patch, which
+ * must name the keys to remove. It is valid only while the namespace and its schema stay as they were read. Used once.
+ */
+public final class TypedImport {
+    private final ClusterClient cluster;
+    private final String namespace;
+    private final Map<String, String> values;
+    private final List<TypedValue> types;
+    private final boolean isReplacing;
+    private final HeadView head;
+    private final Map<String, String> stored;
+    private final Set<String> replacedKeys;
+    private final LayerSchemas before;
+    private final LayerSchemas after;
+
+    /** Reads the namespace and its schemas, and chooses the rules. */
+    public TypedImport(ClusterClient cluster, String namespace, ImportedFile file, boolean isReplacing) {
+        this.cluster = cluster;
+        this.namespace = namespace;
+        this.values = file.values();
+        this.types = file.types();
+        this.isReplacing = isReplacing;
+        this.head = cluster.head(); // first, so that the condition covers all that is read
+        this.stored = cluster.values(namespace);
+        this.replacedKeys = isReplacing ? stored.keySet() : KeyGroups.replaced(values.keySet(), stored.keySet());
+        this.before = LayerSchemas.read(cluster, namespace);
+        this.after = TypeRules.choose(before, types, keysAfter());
+    }
+
+    private Set<String> keysAfter() {
+        Set<String> keys = new HashSet<>(stored.keySet());
+        keys.removeAll(replacedKeys);
+        keys.addAll(values.keySet());
+        return keys;
+    }
+
+    /** Names the keys whose types no rule keeps. */
+    public Optional<String> warning() {
+        return TypeWarning.of(types, after, after);
+    }
+
+    /** Returns the texts to send. Plaintext that the node cannot see is checked against the new rules. */
+    public Outgoing outgoing() {
+        Outgoing outgoing = cluster.sealIfNeeded(namespace, values, isReplacing);
+        if (!after.isSealed() || cluster.member().isPresent()) {
+            return outgoing;
+        }
+        ClientSealing sealing = new ClientSealing(
+                namespace,
+                stored,
+                after.ownTexts(),
+                cluster.program().keyFiles().keys().values());
+        return new Outgoing(
+                outgoing.values(), sealing.refusal(values, isReplacing).map(Problem::of));
+    }
+
+    public ApiRequest request(Map<String, String> texts) {
+        Map<String, @Nullable String> changes = new TreeMap<>();
+        replacedKeys.forEach(key -> changes.put(key, null));
+        changes.putAll(texts);
+        Optional<List<String>> order = head.keepsOrder() ? Optional.of(List.copyOf(values.keySet())) : Optional.empty();
+        NamespacePatch patch = new NamespacePatch(Optional.of(changes), Optional.of(ruleChanges()), order);
+        return ApiRequest.of("PATCH", "namespaces")
+                .withBody(new PatchBody(Map.of(namespace, patch)))
+                .ifUnchangedSince(head.position());
+    }
+
+    /** Only those that differ: without any, the write needs no {@code SCHEMA} permission. */
+    private Map<String, @Nullable String> ruleChanges() {
+        Map<String, @Nullable String> changes = new TreeMap<>(after.ownTexts());
+        before.ownTexts().forEach((target, text) -> {
+            if (!changes.remove(target, text)) {
+                changes.putIfAbsent(target, null);
+            }
+        });
+        return changes;
+    }
+}
