@@ -68,7 +68,8 @@ final class FleetSimulationTest {
     @Test
     @Tag("slow")
     void shouldAbortInTheStepInWhichTwoStartsFail() {
-        List<Scenario> failing = seeds().mapToObj(FleetSimulationTest::runWithFailingStarts)
+        List<Scenario> failing = IntStream.rangeClosed(1, 100) // few seeds have two, so one would prove nothing
+                .mapToObj(FleetSimulationTest::runWithFailingStarts)
                 .filter(scenario -> scenario.stepOfSecondFailedStart > 0)
                 .toList();
 
