@@ -44,6 +44,15 @@ final class ImportTypesTest {
     }
 
     @Test
+    void shouldNameDottedNamesOnlyForAnAgent() {
+        String file = "{labels: {example.org: {a: x}, '[example.com]': x, plain: x}}";
+
+        assertThat(run("dotted", file).err()).doesNotContain("reader");
+        assertThat(run("dotted", file, "--keep-types").err())
+                .contains("reader: labels.example.org.a (an agent would nest");
+    }
+
+    @Test
     void shouldMergeAndReplaceAsWithoutRules() {
         run("merged", "{z: 1.0, list: [a, b], maxSize: 1, other: x}", "--keep-types");
 

@@ -8,6 +8,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The one warning of an import about keys whose meaning depends on the reader. It shows no value. */
@@ -18,6 +19,7 @@ final class TypeWarning {
         NOTATION("stored as text, which Spring Boot or another YAML parser would have converted;"
                 + " write true, false or a plain decimal number, or quote it"),
         NO_VALUE("null and {} become the empty text; remove the key, or write \"\" or []"),
+        DOTTED_NAME("an agent would nest the name at its dots; to keep them, write it as \"[a.b]\""),
         OTHER_RULE("an agent would write another type, and --keep-types can add no rule for it;"
                 + " change the file, or the rules with confab schema set"),
         SCHEMA_FULL("an agent would write another type, and a schema has at most " + Schema.RULES_MAX
@@ -33,15 +35,26 @@ final class TypeWarning {
     private TypeWarning() {}
 
     /**
-     * Returns the warning, if any key needs it.
+     * For an import without rules. Empty if no key needs it.
      *
-     * @param actual the schemas after this import
      * @param best the schemas after an import with {@code --keep-types}
      */
-    static Optional<String> of(List<TypedValue> values, LayerSchemas actual, LayerSchemas best) {
+    static Optional<String> of(List<TypedValue> values, LayerSchemas stored, LayerSchemas best) {
+        return of(values, value -> causeOf(value, stored, best));
+    }
+
+    /** For {@code --keep-types}. Such a file is meant for an agent, so dots in names matter too. */
+    static Optional<String> ofKeptTypes(List<TypedValue> values, LayerSchemas after) {
+        return of(
+                values,
+                value -> causeOf(value, after, after)
+                        .or(() -> value.hasDottedName() ? Optional.of(Cause.DOTTED_NAME) : Optional.empty()));
+    }
+
+    private static Optional<String> of(List<TypedValue> values, Function<TypedValue, Optional<Cause>> causes) {
         Map<Cause, List<String>> keys = new EnumMap<>(Cause.class);
         for (TypedValue value : values) {
-            causeOf(value, actual, best)
+            causes.apply(value)
                     .ifPresent(cause -> keys.computeIfAbsent(cause, any -> new ArrayList<>())
                             .add(value.key()));
         }

@@ -57,7 +57,7 @@ public final class TypedImport {
 
     /** Names the keys whose types no rule keeps. */
     public Optional<String> warning() {
-        return TypeWarning.of(types, after, after);
+        return TypeWarning.ofKeptTypes(types, after);
     }
 
     /** Returns the texts to send. Plaintext that the node cannot see is checked against the new rules. */

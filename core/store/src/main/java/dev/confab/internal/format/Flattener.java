@@ -13,6 +13,7 @@ final class Flattener {
     private final Budget budget;
 
     private long chars;
+    private boolean isBelowDottedName;
 
     private Flattener(SourceText source) {
         this.source = source;
@@ -23,7 +24,7 @@ final class Flattener {
     static Document flatten(SourceText source, Mapping document) {
         Flattener flattener = new Flattener(source);
         flattener.budget.enter(document.at());
-        document.entries().forEach((name, tree) -> flattener.add(name, tree));
+        document.entries().forEach((name, tree) -> flattener.addEntry("", name, tree));
         return flattener.flat;
     }
 
@@ -42,8 +43,15 @@ final class Flattener {
         if (mapping.entries().isEmpty()) {
             put(path, new Scalar("", mapping.at()).withType(ScalarType.EMPTY_MAP));
         }
-        mapping.entries().forEach((name, tree) -> add(join(path, name), tree));
+        mapping.entries().forEach((name, tree) -> addEntry(path, name, tree));
         budget.leave();
+    }
+
+    private void addEntry(String path, String name, Tree tree) {
+        boolean wasBelowDottedName = isBelowDottedName;
+        isBelowDottedName |= name.contains(".") && !name.startsWith("[");
+        add(join(path, name), tree);
+        isBelowDottedName = wasBelowDottedName;
     }
 
     private void addSequence(String path, Sequence sequence) {
@@ -69,6 +77,6 @@ final class Flattener {
         budget.key(value.at());
         chars += key.length() + value.text().length();
         source.check("flatCharsMax", source.limits().flatCharsMax(), chars, value.at());
-        flat.put(key, value);
+        flat.put(key, isBelowDottedName ? value.withDottedName() : value);
     }
 }

@@ -53,7 +53,7 @@ public record SourceText(String name, String text, FormatLimits limits) {
 
     /** The scalar of {@code text}, refused if half of a surrogate pair is in it: UTF-8 has no bytes for that. */
     Scalar scalar(String text, Position at, @Nullable Span span) {
-        return new Scalar(wellFormed(text, at), at, span, ScalarType.TEXT);
+        return new Scalar(wellFormed(text, at), at, span, ScalarType.TEXT, false);
     }
 
     /** {@code text} itself, unless half of a surrogate pair is in it. */

@@ -4,8 +4,12 @@ import dev.confab.format.ConfigFormat;
 import java.util.List;
 import java.util.Set;
 
-/** A key of a file, the text that an import stores for it, and its type in the file. Immutable. */
-public record TypedValue(String key, String text, ScalarType type) {
+/**
+ * A key of a file, the text that an import stores for it, and its type in the file. Immutable.
+ *
+ * @param hasDottedName whether a dot of the key is part of a name in the file, and no nesting
+ */
+public record TypedValue(String key, String text, ScalarType type, boolean hasDottedName) {
 
     /** Reads what {@link ConfigFormat#parse} does, with the types. A properties file has no types, so its result is empty. */
     public static List<TypedValue> read(SourceText source, ConfigFormat format, Set<String> profiles) {
@@ -17,7 +21,8 @@ public record TypedValue(String key, String text, ScalarType type) {
                 .map(entry -> new TypedValue(
                         entry.getKey(),
                         entry.getValue().text(),
-                        entry.getValue().type()))
+                        entry.getValue().type(),
+                        entry.getValue().hasDottedName()))
                 .toList();
     }
 
