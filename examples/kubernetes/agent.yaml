@@ -1,9 +1,12 @@
 # nginx with its configuration from the cluster of deployment.yaml. See docs/guide/agent.md.
 #
-#   confab put prod/acme/edge nginx.conf --file nginx.conf   # with: pid /run/edge/nginx.pid; listen 8080
+#   confab put prod/acme/edge nginx.conf --raw --file nginx.conf
+#   kubectl create configmap edge-reload --from-file ../agent/reload-nginx
 #   kubectl apply -f agent.yaml
 #
-# The agent runs nginx for the check and the reload, so its image has both: add nginx to the Dockerfile beside this file.
+# nginx is not root, so nginx.conf needs "listen 8080", and its logs and *_temp_path in a writable place such as /tmp.
+# It must not set "pid": -g does that, so that no new file can hide nginx from the reload.
+# The agent runs nginx for the check, so its image has both: add nginx to the Dockerfile beside this file.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -30,9 +33,8 @@ data:
         files:
           - to: /run/edge/nginx.conf
             key: nginx.conf
-            check: nginx -e stderr -t -c "$CONFAB_FILE"
-            # Before nginx has started, there is nothing to reload.
-            reload: test ! -s /run/edge/nginx.pid || nginx -e stderr -c "$CONFAB_FILE" -s reload
+            check: nginx -e stderr -t -c "$CONFAB_FILE" -g "daemon off; pid /run/edge/nginx.pid;"
+            reload: sh /etc/confab/reload/reload-nginx /run/edge/nginx.pid
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -46,7 +48,7 @@ spec:
     metadata:
       labels: {app: edge, confab-cluster: shop}
     spec:
-      shareProcessNamespace: true  # the reload is a signal to the other container
+      shareProcessNamespace: true  # the reload signals nginx, and watches its workers
       enableServiceLinks: false    # a service named confab-* would set CONFAB_* variables
       securityContext:
         runAsNonRoot: true
@@ -79,11 +81,12 @@ spec:
           volumeMounts:
             - {name: files, mountPath: /run/edge}   # no subPath: a mounted file cannot be replaced
             - {name: options, mountPath: /etc/confab/agent, readOnly: true}
+            - {name: reload, mountPath: /etc/confab/reload, readOnly: true}
             - {name: confab-tls, mountPath: /etc/confab/tls, readOnly: true}
       containers:
         - name: nginx
           image: registry.example.com/confab-nginx:0.7.0
-          command: [nginx, -e, stderr, -c, /run/edge/nginx.conf, -g, "daemon off;"]
+          command: [nginx, -e, stderr, -c, /run/edge/nginx.conf, -g, "daemon off; pid /run/edge/nginx.pid;"]
           ports:
             - {name: http, containerPort: 8080}
           securityContext:
@@ -96,5 +99,7 @@ spec:
           emptyDir: {}
         - name: options
           configMap: {name: edge-agent}
+        - name: reload
+          configMap: {name: edge-reload}
         - name: confab-tls
           secret: {secretName: edge-confab-tls}
