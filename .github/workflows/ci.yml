@@ -41,6 +41,8 @@ jobs:
       - run: echo "JAVA25_HOME=$JAVA_HOME_25_X64" >> "$GITHUB_ENV"
       - run: .ci/run
         if: github.event_name == 'push' || github.event_name == 'pull_request'
+      - run: sudo apt-get update # .ci/run unpacks HAProxy from Ubuntu's package
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
       - run: .ci/run --all
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
       - uses: actions/upload-artifact@v4
