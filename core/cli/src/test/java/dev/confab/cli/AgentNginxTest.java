@@ -1,7 +1,6 @@
 package dev.confab.cli;
 
 import static dev.confab.cli.ShopCluster.PATIENCE;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,26 +8,24 @@ import dev.confab.fixtures.FreePorts;
 import dev.confab.fixtures.Programs;
 import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
-import dev.confab.testing.Sleep;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three agents keep the configuration of three real nginx. */
 @Tag("system")
+@EnabledOnOs(OS.LINUX)
 final class AgentNginxTest {
     private static final String EDGE = "prod/acme/edge";
 
@@ -38,22 +35,19 @@ final class AgentNginxTest {
     private final List<Integer> ports = FreePorts.ports(3);
     private final List<Process> servers = new ArrayList<>();
     private final List<RunningAgent> agents = new ArrayList<>();
-    private final Set<String> answers = ConcurrentHashMap.newKeySet();
-    private volatile boolean isOver;
 
     @TempDir
     private Path home;
 
     @AfterEach
     void stop() {
-        isOver = true;
         servers.forEach(Process::destroy);
         agents.forEach(RunningAgent::close);
         servers.forEach(server -> server.onExit().join());
     }
 
     @Test
-    void shouldAbortABadConfigurationAndPromoteAGoodOneWhileNoRequestFails() throws IOException {
+    void shouldAbortBadConfigurationsAtTheFirstServerAndPromoteAGoodOneWhileNoRequestFails() throws IOException {
         // given
         Programs.assumeRuns("nginx", "-v");
         shop.map(EDGE)
@@ -66,22 +60,32 @@ final class AgentNginxTest {
                 .until(() -> ports.stream().allMatch(port -> ask(port).equals("one edge")));
         await().atMost(PATIENCE)
                 .until(() -> shop.run("put", EDGE, "a", "1", "--wait").out().contains("4 of 4 nodes"));
-        CompletableFuture<Void> load = CompletableFuture.runAsync(this::load, task -> new Thread(task).start());
 
-        // when
-        RolloutPhase bad = rollOut("retrun 200 'typo';");
-        RolloutPhase good = rollOut("return 200 'two ${host}';");
+        try (Requests requests = new Requests(ports);
+                ServerSocket used = ReloadRecipeContract.occupyPort()) {
+            // when
+            RolloutPhase typo = rollOut("retrun 200 'typo';");
+            RolloutPhase portInUse = rollOut("listen 127.0.0.1:" + used.getLocalPort() + "; return 200 'in use';");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(ports)
+                            .allSatisfy(port -> assertThat(home.resolve(port + "/nginx.conf"))
+                                    .content()
+                                    .contains("'one ")));
+            RolloutPhase good = rollOut("return 200 'two ${host}';");
 
-        // then
-        assertThat(List.of(bad, good)).containsExactly(RolloutPhase.ABORTED, RolloutPhase.PROMOTED);
-        await().atMost(PATIENCE)
-                .until(() -> ports.stream().allMatch(port -> ask(port).equals("two edge")));
-        isOver = true;
-        load.join();
-        assertThat(answers).containsExactlyInAnyOrder("one edge", "two edge");
+            // then
+            assertThat(List.of(typo, portInUse, good))
+                    .containsExactly(RolloutPhase.ABORTED, RolloutPhase.ABORTED, RolloutPhase.PROMOTED);
+            await().atMost(PATIENCE)
+                    .until(() -> ports.stream().allMatch(port -> ask(port).equals("two edge")));
+            assertThat(requests.answers()).containsExactlyInAnyOrder("one edge", "two edge");
+        }
         assertThat(ports)
                 .filteredOn(port -> Files.exists(home.resolve(port + "/refused")))
                 .hasSize(1);
+        assertThat(ports)
+                .satisfiesOnlyOnce(port ->
+                        assertThat(home.resolve(port + "/log")).content().contains("still could not bind"));
     }
 
     /** As in a pod: an agent writes the file once, and then the server and its sidecar start. */
@@ -103,14 +107,17 @@ final class AgentNginxTest {
                 "--key=nginx.conf",
                 "--to=" + file,
                 "--check=" + nginx + "\"$CONFAB_FILE\" -t || ! touch " + directory + "/refused",
-                "--reload=" + nginx + file + " -s reload"));
+                "--reload=" + ReloadRecipeContract.RECIPES.resolve("reload-nginx") + " "
+                        + directory.resolve("nginx.pid")));
     }
 
-    private static String configuration(String answer) {
+    static String configuration(String answer) {
         return """
                 daemon off;
                 user root; # counts only for root, and the default group may not exist
                 pid nginx.pid;
+                error_log stderr;
+                worker_processes 2;
                 events {}
                 http {
                   access_log off;
@@ -135,21 +142,7 @@ final class AgentNginxTest {
                         phase -> phase == RolloutPhase.ABORTED || phase == RolloutPhase.PROMOTED);
     }
 
-    private void load() {
-        while (!isOver) {
-            ports.forEach(port -> answers.add(ask(port)));
-            Sleep.atLeast(Duration.ofMillis(5));
-        }
-    }
-
-    /** Without the retry of an HTTP client, which would hide a failure. */
     private static String ask(int port) {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout((int) PATIENCE.toMillis());
-            socket.getOutputStream().write("GET / HTTP/1.0\r\nHost: edge\r\n\r\n".getBytes(UTF_8));
-            return new String(socket.getInputStream().readAllBytes(), UTF_8).replaceFirst("(?s).*\r\n\r\n", "");
-        } catch (IOException e) {
-            return e.toString();
-        }
+        return Requests.get(port, "/");
     }
 }
