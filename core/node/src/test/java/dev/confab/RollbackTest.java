@@ -292,15 +292,23 @@ final class RollbackTest {
         for (int i = 0; i < 3_000; i++) {
             many.put("key-" + i, "x".repeat(2_000));
         }
-        long good =
-                orders.importValues(many, ImportMode.REPLACE).join().outcome().revision();
-        orders.importValues(Map.of("only", "1"), ImportMode.REPLACE).join();
+        // These commits take most of a second of a core, and a busy machine may give them a tenth.
+        ConfabOptions patient =
+                ConfabOptions.builder().writeDeadline(Duration.ofMinutes(1)).buildInMemory();
+        try (Confab node = Confab.start(patient).awaitReady(Duration.ofMinutes(1))) {
+            ConfigMap large = node.map(ORDERS);
+            long good = large.importValues(many, ImportMode.REPLACE)
+                    .join()
+                    .outcome()
+                    .revision();
+            large.importValues(Map.of("only", "1"), ImportMode.REPLACE).join();
 
-        // when
-        orders.rollback().to(good).commit().join();
+            // when
+            large.rollback().to(good).commit().join();
 
-        // then
-        assertThat(orders.toMap()).isEqualTo(many);
+            // then
+            assertThat(large.toMap()).isEqualTo(many);
+        }
     }
 
     @Test
