@@ -36,7 +36,8 @@ final class TextCommandsTest {
 
         assertThat(run("get raw k --raw").out()).isEqualTo(FILE);
         assertThat(run("get raw k").out()).isEqualTo(FILE + "\n");
-        assertThat(onTerminal("get raw k --raw")).isEqualTo("\\ufefffirst ${\\r\n\tsecond\\u001b\n");
+        assertThat(onTerminal("get raw k")).isEqualTo("\\ufefffirst ${\\r\n\tsecond\\u001b\n\n");
+        assertThat(onTerminal("get raw k --raw")).isEqualTo(FILE);
     }
 
     @Test

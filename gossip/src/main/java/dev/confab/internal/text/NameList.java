@@ -12,7 +12,11 @@ public final class NameList {
 
     /** Returns the first few, and the number of the others. */
     public static String of(Collection<String> names) {
-        String more = names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "";
-        return names.stream().limit(NAMES_MAX).collect(Collectors.joining(", ", "", more));
+        return of(names, NAMES_MAX);
+    }
+
+    public static String of(Collection<String> names, int namesMax) {
+        String more = names.size() > namesMax ? " and " + (names.size() - namesMax) + " more" : "";
+        return names.stream().limit(namesMax).collect(Collectors.joining(", ", "", more));
     }
 }

@@ -17,7 +17,7 @@ public final class ValueSyntax {
         return text.replace("${", "$${");
     }
 
-    /** Returns what the writer of that value should know. It quotes nothing of the value. */
+    /** Returns what the writer of that value should know. It quotes nothing of the value. Keep the wording: {@code put --raw} of other releases hides it by that. */
     public static Optional<String> warning(String namespace, String key, String value, boolean isSealed) {
         if (!mayHaveSyntax(value)) {
             return Optional.empty();

@@ -32,9 +32,7 @@ public record ImportedFile(Map<String, String> values, List<TypedValue> types) {
     /** Names the keys that lose their types in an import without rules; {@link TypedImport} is the one with rules. */
     public void warnOfLostTypes(ClusterClient cluster, String namespace) {
         if (!types.isEmpty()) {
-            LayerSchemas stored = LayerSchemas.read(cluster, namespace);
-            TypeWarning.of(types, stored, TypeRules.choose(stored, types, values.keySet()))
-                    .ifPresent(cluster.program()::warn);
+            TypeWarning.of(types, LayerSchemas.read(cluster, namespace)).ifPresent(cluster.program()::warn);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.confab.cli.types;
 import dev.confab.internal.format.ScalarType;
 import dev.confab.internal.format.TypedValue;
 import dev.confab.internal.schema.Schema;
+import dev.confab.internal.text.NameList;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -13,9 +14,12 @@ import java.util.stream.Collectors;
 
 /** The one warning of an import about keys whose meaning depends on the reader. It shows no value. */
 final class TypeWarning {
+    static final int KEYS_PER_CAUSE_MAX = 200;
 
     private enum Cause {
         NO_RULE("an agent would write another type; add --keep-types to keep that of the file"),
+        QUOTED("an agent would drop the quotes; add --keep-types if it must stay text,"
+                + " but not for a file of confab export, which quotes everything"),
         NOTATION("stored as text, which Spring Boot or another YAML parser would have converted;"
                 + " write true, false or a plain decimal number, or quote it"),
         NO_VALUE("null and {} become the empty text; remove the key, or write \"\" or []"),
@@ -34,20 +38,19 @@ final class TypeWarning {
 
     private TypeWarning() {}
 
-    /**
-     * For an import without rules. Empty if no key needs it.
-     *
-     * @param best the schemas after an import with {@code --keep-types}
-     */
-    static Optional<String> of(List<TypedValue> values, LayerSchemas stored, LayerSchemas best) {
-        return of(values, value -> causeOf(value, stored, best));
+    /** For an import without rules. Empty if no key needs it. */
+    static Optional<String> of(List<TypedValue> values, LayerSchemas stored) {
+        return of(
+                values,
+                value -> causeOf(value, stored, value.type() == ScalarType.TEXT ? Cause.QUOTED : Cause.NO_RULE));
     }
 
     /** For {@code --keep-types}. Such a file is meant for an agent, so dots in names matter too. */
     static Optional<String> ofKeptTypes(List<TypedValue> values, LayerSchemas after) {
+        Cause ofLoss = after.own().rules().size() < Schema.RULES_MAX ? Cause.OTHER_RULE : Cause.SCHEMA_FULL;
         return of(
                 values,
-                value -> causeOf(value, after, after)
+                value -> causeOf(value, after, ofLoss)
                         .or(() -> value.hasDottedName() ? Optional.of(Cause.DOTTED_NAME) : Optional.empty()));
     }
 
@@ -61,20 +64,17 @@ final class TypeWarning {
         return keys.isEmpty()
                 ? Optional.empty()
                 : Optional.of(keys.entrySet().stream()
-                        .map(group -> String.join(", ", group.getValue()) + " (" + group.getKey().text + ")")
+                        .map(group ->
+                                NameList.of(group.getValue(), KEYS_PER_CAUSE_MAX) + " (" + group.getKey().text + ")")
                         .collect(Collectors.joining("; ", "the meaning of these keys depends on the reader: ", "")));
     }
 
-    private static Optional<Cause> causeOf(TypedValue value, LayerSchemas actual, LayerSchemas best) {
-        if (value.type() == ScalarType.YAML_NOTATION) {
-            return Optional.of(Cause.NOTATION);
-        } else if (value.type() == ScalarType.NULL || value.type() == ScalarType.EMPTY_MAP) {
-            return Optional.of(Cause.NO_VALUE);
-        } else if (actual.keeps(value)) {
-            return Optional.empty();
-        } else if (best.keeps(value)) {
-            return Optional.of(Cause.NO_RULE);
-        }
-        return Optional.of(best.own().rules().size() < Schema.RULES_MAX ? Cause.OTHER_RULE : Cause.SCHEMA_FULL);
+    /** @param ofLoss the cause if a rule could keep the type, but none of these does */
+    private static Optional<Cause> causeOf(TypedValue value, LayerSchemas schemas, Cause ofLoss) {
+        return switch (value.type()) {
+            case YAML_NOTATION -> Optional.of(Cause.NOTATION);
+            case NULL, EMPTY_MAP -> Optional.of(Cause.NO_VALUE);
+            default -> schemas.keeps(value) ? Optional.empty() : Optional.of(ofLoss);
+        };
     }
 }

@@ -90,30 +90,38 @@ public final class ImportCommand extends NamespaceWriteCommand {
         return report(cluster, approval.write(cluster, namespace, write));
     }
 
+    /** The rules depend on what was read, so after a conflict it starts again, unless a person has approved them. */
     private Report importWithRules(ClusterClient cluster, ImportedFile imported) {
-        if (!isDryRun) {
-            cluster.sync(); // what a lagging node has would end in a conflict
+        for (int attempt = 1; ; attempt++) {
+            if (!isDryRun) {
+                cluster.sync(); // what a lagging node has would end in a conflict
+            }
+            TypedImport typed = new TypedImport(cluster, namespace, imported, isReplacing);
+            if (attempt == 1) {
+                typed.warning().ifPresent(program()::warn);
+            }
+            try {
+                return write(cluster, typed);
+            } catch (Problem e) {
+                if (!Written.isConflict(e)) {
+                    throw e;
+                } else if (attempt == Approval.ATTEMPTS_MAX || !(approval.isGiven() || isDryRun)) {
+                    long revision = e.details(Problem.Conflict.class).revision();
+                    return Written.conflict(cluster, List.of(namespace), revision)
+                            .report();
+                }
+            }
         }
-        TypedImport typed = new TypedImport(cluster, namespace, imported, isReplacing);
-        typed.warning().ifPresent(program()::warn);
+    }
+
+    private Report write(ClusterClient cluster, TypedImport typed) {
         ClusterClient.Outgoing outgoing = typed.outgoing();
         ApiRequest write = writeOptions.addTo(typed.request(outgoing.checked(isDryRun)));
-        try {
-            if (isDryRun) {
-                DryRunView dryRun = cluster.dryRun(write);
-                return DryRunReport.of(dryRun, outgoing.refusal()).with("", changesAndRules(dryRun.differences()));
-            }
-            return report(cluster, approval.write(cluster, namespace, write));
-        } catch (Problem e) {
-            if (!Written.isConflict(e)) {
-                throw e;
-            }
-            return Written.conflict(
-                            cluster,
-                            List.of(namespace),
-                            e.details(Problem.Conflict.class).revision())
-                    .report();
+        if (isDryRun) {
+            DryRunView dryRun = cluster.dryRun(write);
+            return DryRunReport.of(dryRun, outgoing.refusal()).with("", changesAndRules(dryRun.differences()));
         }
+        return report(cluster, approval.write(cluster, namespace, write));
     }
 
     /** A rule has the name of its key, so a script could not tell them apart in one list. */

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.format.ConfigFormat;
 import dev.confab.format.FormatLimits;
+import dev.confab.internal.format.ScalarType;
 import dev.confab.internal.format.SourceText;
 import dev.confab.internal.format.TypedValue;
 import dev.confab.internal.schema.Schema;
 import dev.confab.schema.Rule;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -85,6 +87,15 @@ final class TypeRulesTest {
         assertThat(schemas.own().patternChars()).isEqualTo(Schema.PATTERN_CHARS_MAX);
     }
 
+    @Test
+    void shouldCountTheKeysThatAWarningHasNoRoomFor() {
+        List<TypedValue> exported = Collections.nCopies(
+                TypeWarning.KEYS_PER_CAUSE_MAX + 1, new TypedValue("port", "80", ScalarType.TEXT, false));
+
+        assertThat(TypeWarning.of(exported, schemas).orElseThrow())
+                .contains("port and 1 more", "not for a file of confab export");
+    }
+
     private void set(String line) {
         String[] parts = line.replace("@", MARK).split(": ", 2);
         schemas = schemas.with(Rule.parse(parts[0], parts[1]));
@@ -96,7 +107,7 @@ final class TypeRulesTest {
         List<TypedValue> values = TypedValue.read(source, ConfigFormat.YAML, Set.of());
         schemas = TypeRules.choose(
                 schemas, values, values.stream().map(TypedValue::key).collect(Collectors.toSet()));
-        return TypeWarning.of(values, schemas, schemas).orElse("");
+        return TypeWarning.ofKeptTypes(values, schemas).orElse("");
     }
 
     private String rules() {
