@@ -5,16 +5,22 @@ import dev.confab.history.HistoryRange;
 import dev.confab.internal.api.message.NodeMessages.AdoptionView;
 import dev.confab.rollout.Adoption;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Asks all nodes whether they have applied some revisions. */
 final class AdoptionOperation {
+    private static final Duration SECOND_ROUND_MIN = Duration.ofSeconds(1);
+
     private AdoptionOperation() {}
 
     /** Combines the answers about several revisions; for each node the worst one counts. */
@@ -27,10 +33,7 @@ final class AdoptionOperation {
         Set<String> silent = new TreeSet<>();
         // Before the wait too: a node that returns during it is not asked.
         Set<String> vanished = new TreeSet<>(call.confab().vanishedNodes());
-        for (CompletableFuture<Adoption> asked : revisions(call).stream()
-                .map(revision -> call.confab().awaitApplied(revision, 1, time))
-                .toList()) {
-            Adoption adoption = asked.join();
+        for (Adoption adoption : ask(call, time)) {
             boolean showsReasons = adoption.rejecting().isEmpty() || mayReadCommit(call, adoption.revision());
             applied.addAll(adoption.applied());
             adoption.rejecting()
@@ -57,6 +60,35 @@ final class AdoptionOperation {
                 call.confab().pendingRestarts().join().keys().stream()
                         .filter(key -> call.mayRead(key.namespace()))
                         .toList());
+    }
+
+    /** A node answers for an older revision at once, maybe with a rejection that the newest is about to end. So it is asked again after that. */
+    private static List<Adoption> ask(Call call, Duration time) {
+        long beginNanos = System.nanoTime();
+        List<Adoption> first =
+                joinAll(revisions(call).stream().map(revision -> call.confab().awaitApplied(revision, 1, time)));
+        Adoption newest = Collections.max(first, Comparator.comparingLong(Adoption::revision));
+        Duration rest = Collections.max(List.of(SECOND_ROUND_MIN, time.minusNanos(System.nanoTime() - beginNanos)));
+        return joinAll(first.stream()
+                .map(one ->
+                        one.revision() == newest.revision() || one.rejecting().isEmpty()
+                                ? CompletableFuture.completedFuture(one)
+                                : call.confab()
+                                        .awaitApplied(one.revision(), 1, rest)
+                                        .thenApply(again -> withoutOutdatedRejections(one, again, newest))));
+    }
+
+    /** For these nodes the answer about the newest revision counts. */
+    private static Adoption withoutOutdatedRejections(Adoption older, Adoption again, Adoption newest) {
+        NavigableMap<String, String> rejecting = new TreeMap<>(older.rejecting());
+        again.applied().forEach(rejecting::remove);
+        newest.pending().forEach(rejecting::remove);
+        return new Adoption(
+                older.revision(), older.isReached(), older.applied(), rejecting, older.pending(), older.silent());
+    }
+
+    private static List<Adoption> joinAll(Stream<CompletableFuture<Adoption>> asked) {
+        return asked.toList().stream().map(CompletableFuture::join).toList();
     }
 
     private static List<Long> revisions(Call call) {

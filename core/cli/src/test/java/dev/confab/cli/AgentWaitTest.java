@@ -1,0 +1,49 @@
+package dev.confab.cli;
+
+import static dev.confab.cli.ShopCluster.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.model.ImportMode;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code --wait} says of an agent whose commands take time. */
+@DisabledOnOs(OS.WINDOWS)
+@Tag("slow")
+final class AgentWaitTest {
+    @RegisterExtension
+    static final ShopCluster shop = ShopCluster.ofOne();
+
+    @Test
+    @SuppressWarnings("try") // the agent only has to run
+    void shouldNotReportTheRejectionThatARollbackEnds(@TempDir Path home) {
+        // given a commit that has set the rejected key, and another one that stays
+        shop.map("slow")
+                .importValues(Map.of("a", "1", "b", "1"), ImportMode.REPLACE)
+                .join();
+        String good = Long.toString(shop.node().head().revision());
+        Path file = home.resolve("a.yaml");
+        try (RunningAgent agent =
+                RunningAgent.start(shop, "slow", "--to=" + file, "--check=! grep -q bad \"$CONFAB_FILE\" && sleep 2")) {
+            await().atMost(PATIENCE)
+                    .until(() ->
+                            shop.run("put", "slow", "a", "2", "--wait").out().contains("2 of 2 nodes"));
+            assertThat(shop.run("put", "slow", "a", "bad", "--wait").err()).contains("rejects it");
+
+            // when
+            Ended rollback = shop.run("rollback", "slow", "--to", good, "--wait");
+
+            // then
+            assertThat(rollback.exitCode()).as(rollback.err()).isZero();
+            assertThat(file).content().contains("a: 1");
+        }
+    }
+}
