@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps files equal to the values of a namespace. To the node each file is a bean, so one that does not take a value is a rejection, fails
@@ -45,7 +46,8 @@ final class Agent implements BeanContainer, AutoCloseable {
     private final List<FileGroup> groups;
     private final Duration splay;
     private final RandomGenerator random;
-    private long pauseEndNanos = System.nanoTime(); // this and the next are confined to the thread
+    private long pauseEndNanos = System.nanoTime(); // this and the next two are confined to the thread
+    private @Nullable LayeredValues rendered;
     private Future<?> timer = CompletableFuture.completedFuture(null);
     private volatile boolean isStarted;
     private volatile boolean isReady;
@@ -67,7 +69,7 @@ final class Agent implements BeanContainer, AutoCloseable {
     /** Updates the files now and after each change. */
     void follow() {
         Watch watch = Watch.namespace().mode(Delivery.LATEST).on(thread);
-        Listener listener = event -> runAndSetTimer(this::update);
+        Listener listener = event -> updateAndSetTimer();
         layers.listen(watch.withPresent(), listener);
         for (String layer : layers.namespaces()) {
             Stream.of(SystemNamespaces.order(layer), SystemNamespaces.schema(layer), SystemNamespaces.sealRecord(layer))
@@ -75,17 +77,18 @@ final class Agent implements BeanContainer, AutoCloseable {
         }
     }
 
-    private interface Task {
-        void run() throws InterruptedException;
-    }
-
-    private void runAndSetTimer(Task task) {
+    /**
+     * An update reads values that may be newer than its event. If those are taken back before it ends, as by an abort, the listener gets no
+     * further event. So the timer looks for new values too.
+     */
+    private void updateAndSetTimer() {
         try {
-            task.run();
+            update();
+            Duration longest = view.present() == rendered ? COMPARE_INTERVAL : PAUSE;
             long delayNanos =
-                    groups.stream().mapToLong(FileGroup::nanosUntilRetry).reduce(COMPARE_INTERVAL.toNanos(), Math::min);
+                    groups.stream().mapToLong(FileGroup::nanosUntilRetry).reduce(longest.toNanos(), Math::min);
             timer.cancel(false);
-            timer = thread.schedule(() -> runAndSetTimer(this::install), delayNanos, TimeUnit.NANOSECONDS);
+            timer = thread.schedule(this::updateAndSetTimer, delayNanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // the agent is closing
         }
@@ -104,6 +107,10 @@ final class Agent implements BeanContainer, AutoCloseable {
     /** Returns whether any content has changed. */
     private boolean render() {
         LayeredValues values = view.present();
+        if (values == rendered) {
+            return false;
+        }
+        rendered = values;
         boolean hasChanged = false;
         for (FileGroup group : groups) {
             hasChanged |= group.render(values);

@@ -114,7 +114,7 @@ final class FileGroup {
         for (ManagedFile file : files) {
             RejectedException reason = file.rejection();
             if (reason != null) {
-                file.onAttempt(reason.with("the old file works; for another try, put the value again"));
+                file.onAttempt(reason.with("the old file works, so the agent retries only if you put the value again"));
             }
         }
     }

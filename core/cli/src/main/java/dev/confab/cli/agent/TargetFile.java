@@ -50,7 +50,7 @@ final class TargetFile {
         if (accepted == null) { // an agent may start while the value is bad
             accept(left);
         }
-        return wasLeftWith(content);
+        return wasLeftWith(content) && Arrays.equals(accepted, content); // an edit was neither checked nor reloaded
     }
 
     /** Ends an attempt that has passed. */
@@ -137,6 +137,7 @@ final class TargetFile {
         }
         Renames.move(Files.createLink(path.resolveSibling(prefix() + 0), backup()), path, ATOMIC_MOVE);
         left = read(accepted);
+        Log.of(Agent.class).info("put the old {} back", named);
         return true;
     }
 

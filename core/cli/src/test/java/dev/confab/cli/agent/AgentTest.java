@@ -364,6 +364,23 @@ final class AgentTest {
         }
     }
 
+    @Test
+    void shouldFollowAValueThatCameAndWentDuringOneUpdate() throws IOException {
+        // given an update that reads a key which is newer than its event, and waits in its reload
+        bench.follow(
+                TO, KEY, "agent.splay=2s", "reload=while grep -q brief ~/conf && test ! -e ~/go; do sleep 0.1; done");
+        bench.confab.map("prod").put("conf", "second").join();
+        bench.own.put("conf", "brief").join();
+        await().atMost(PATIENCE).until(() -> bench.read("conf").equals("brief"));
+
+        // when
+        bench.own.remove("conf").join();
+        Files.createFile(home.resolve("go"));
+
+        // then
+        await().atMost(PATIENCE).until(() -> bench.read("conf").equals("second"));
+    }
+
     private String mode(String name) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve(name)));
     }

@@ -147,6 +147,20 @@ final class FileGroupTest {
     }
 
     @Test
+    void shouldCheckAndReloadAnEditThatIsPutIntoTheCluster() throws Exception {
+        SteppedGroup group = new SteppedGroup(
+                bench, List.of("to=~/conf", "key=conf", FILE.get(2), "check=! grep -q bad \"$CONFAB_FILE\""));
+
+        Files.writeString(home.resolve("conf"), "a bad fix");
+        assertThat(group.put("conf", "a bad fix")).contains("the check command");
+        assertThat(group.afterMinutes(1)).contains("the check command");
+        Files.writeString(home.resolve("conf"), "a fix");
+        assertThat(group.put("conf", "a fix")).isEmpty();
+
+        assertThat(bench.read("loaded")).isEqualTo("first\na fix\n");
+    }
+
+    @Test
     void shouldKeepAnEditThatIsSavedDuringTheCheck() throws Exception {
         Files.writeString(home.resolve("conf"), "old");
 

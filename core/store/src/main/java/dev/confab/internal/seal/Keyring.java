@@ -94,7 +94,7 @@ public final class Keyring {
                 key,
                 "it is sealed to the key " + keyId + ", and this node has "
                         + (own.isEmpty() ? "no private key for that namespace" : "only " + String.join(", ", own))
-                        + "; start the node with unseal(...) and that key, or a command with --key-file");
+                        + "; start the node with unseal(...) and that key, or a command with --key-file (an agent with --unseal too)");
     }
 
     private Optional<SealKey> find(String namespace, String keyId) {
