@@ -124,8 +124,12 @@ public final class HttpListener {
     public void close() {
         if (isClosed.compareAndSet(false, true)) {
             group.execute(this::closeChannels);
+            // After the port is closed: Netty logs a stack trace if it accepts during its shutdown.
+            group.execute(() -> {
+                var unused = group.shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
+            });
         }
-        group.shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS).awaitUninterruptibly(CLOSE_MILLIS_MAX);
+        group.terminationFuture().awaitUninterruptibly(CLOSE_MILLIS_MAX);
     }
 
     /** An event loop that shuts down while it is busy can leave its channels open. */

@@ -415,7 +415,8 @@ public final class NettyTransport implements Transport {
             vitals.close();
             resolver.close();
             connectionContext.certificates().ifPresent(NodeCertificates::close);
-            loop.shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
+            // After the port is closed: Netty logs a stack trace if it accepts during its shutdown.
+            onLoop(() -> loop.shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS));
         }
         if (!loop.inEventLoop()) {
             loop.terminationFuture().awaitUninterruptibly(CLOSE_MILLIS_MAX + 200);
