@@ -95,10 +95,15 @@ final class VoterCertificatesTest {
             String name = "node-" + i;
             retry(() -> writer.promote(name).join());
         }
-        retry(() -> writer.transferLeadership("node-3").join());
         for (int i = 0; i < 3; i++) {
             String name = "node-" + i;
-            retry(() -> writer.demote(name).join());
+            // A demotion is refused after an election of that node, or if an attempt that timed out took effect.
+            retry(() -> {
+                writer.transferLeadership("node-3").join();
+                if (cluster.node(3).status().voters().contains(name)) {
+                    writer.demote(name).join();
+                }
+            });
         }
         // The former voters first: a voter that stops gives its vote to any node that has a disk and agrees.
         for (int i : List.of(0, 1, 2, 5, 4, 3)) {
