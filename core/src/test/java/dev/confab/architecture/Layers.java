@@ -66,7 +66,7 @@ public final class Layers {
             "dev.confab.cli",
             Set.of("api", "backup", "directory", "http", "json", "options", "text", "write"),
             "dev.confab.cli.types",
-            Set.of("api", "format", "schema", "state", "write"),
+            Set.of("api", "format", "schema", "state", "text", "write"),
             "dev.confab.cli.agent",
             Set.of(
                     "disk",
