@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.gossip.wire.PeerId;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,8 +18,9 @@ final class CloseWhileAcceptingTest {
             for (int round = 0; round < 100; round++) {
                 try (NettyTransport transport = NettyTransport.start(
                         TransportOptions.builder("shop", PeerId.of("a")).build())) {
+                    int port = transport.advertised().port();
                     for (int i = 0; i < 20; i++) {
-                        new Socket("127.0.0.1", transport.advertised().port()).close();
+                        new Socket(InetAddress.getLoopbackAddress(), port).close();
                     }
                 }
             }
